@@ -133,7 +133,7 @@ abstract class AmqpLink {
     /** Continues with the destination of a terminus, after a lookup if the address may be a topic without saying so. */
     final void withKind(DestinationName name, boolean bare, Completion<Nothing> completion, Opening next)
             throws AmqpException {
-        if (!bare || !name.kind().isQueue() || !connection.socket.gateway.hasBareTopics()) {
+        if (!bare || !name.kind().isQueue()) {
             next.open(name);
             return;
         }

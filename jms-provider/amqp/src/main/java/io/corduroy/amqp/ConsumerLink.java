@@ -301,8 +301,9 @@ final class ConsumerLink extends AmqpLink implements Receiver.Listener {
     }
 
     /**
-     * As on Artemis, unsettled messages go back unseen, whatever the default outcome: most are prefetch, and a client that has
-     * failed on one can settle it. Only those that a transaction had accepted are known to be seen.
+     * Unsettled messages go back uncounted, whatever the default outcome: most are prefetch, and a client that has failed on one
+     * can settle it. Only those that a transaction had accepted are known to be seen. Qpid JMS settles what its application has seen,
+     * so the rest is not even flagged.
      */
     @Override
     void onStopped() {
@@ -310,14 +311,14 @@ final class ConsumerLink extends AmqpLink implements Receiver.Listener {
         dropUnsent();
         List<SentDelivery> all = List.copyOf(unsettled);
         all.forEach(this::forget);
-        if (receiver != null) {
-            receiver.close(
-                    all.stream()
-                            .filter(each -> each.processed)
-                            .map(each -> each.handle)
-                            .toList(),
-                    Outcome.RETURNED,
-                    Completion.ignored());
+        List<Unsettled> seen = all.stream()
+                .filter(each -> each.processed)
+                .map(each -> each.handle)
+                .toList();
+        if (receiver != null && connection.isQpidJms) {
+            receiver.close(seen, Outcome.RETURNED, Completion.ignored());
+        } else if (receiver != null) {
+            receiver.closeUnreported(seen, Completion.ignored());
         }
     }
 

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 /** Addresses that state no kind, under Artemis's rules. */
 class BareAddressTest extends ListenerFixture {
     BareAddressTest() {
-        super(Map.of("gateway.name-syntax", "artemis", "gateway.default-kinds", "topic:news.*"));
+        super(Map.of("gateway.default-kinds", "topic:news.*"));
     }
 
     @Test

@@ -20,6 +20,7 @@ import org.apache.qpid.protonj2.types.transport.Detach;
 import org.apache.qpid.protonj2.types.transport.Disposition;
 import org.apache.qpid.protonj2.types.transport.Flow;
 import org.apache.qpid.protonj2.types.transport.Open;
+import org.apache.qpid.protonj2.types.transport.Role;
 import org.apache.qpid.protonj2.types.transport.SenderSettleMode;
 import org.apache.qpid.protonj2.types.transport.Transfer;
 import org.junit.jupiter.api.Tag;
@@ -237,10 +238,16 @@ class FlowTest extends ListenerFixture {
         AmqpClient client = attached(receiver(0, queue).setMaxMessageSize(1_000));
 
         assertThat(drain(client, 0)).containsExactly("a", "c");
+        client.send(new Disposition()
+                .setRole(Role.RECEIVER)
+                .setFirst(0)
+                .setLast(1)
+                .setSettled(true)
+                .setState(Accepted.getInstance()));
         client.send(new Detach().setHandle(0));
         client.next(Detach.class);
 
-        assertThat(rest(queue)).containsExactly("a", large, "c");
+        assertThat(rest(queue)).containsExactly(large);
     }
 
     /** A heartbeat to a closed socket resets it, which discards what the client has not read. */

@@ -8,6 +8,7 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 import io.corduroy.harness.AmqpClient;
 import io.corduroy.harness.Await;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -134,23 +135,25 @@ class OutcomeTest extends ListenerFixture {
 
         client.send(settled(firstOf(client, 1), part).setSettled(false));
 
-        assertThat(afterDetach(client)).isEqualTo("abc");
+        assertThat(afterDetach(client)).isEqualTo("a*bc");
     }
 
     @Test
-    void noOrderlyEndCountsAgainstThePrefetch() throws Exception {
+    void orderlyEndsFlagThePrefetchWithoutCountingIt() throws Exception {
+        List<String> firsts = new ArrayList<>();
         for (Object end : List.of(new Detach().setHandle(0).setClosed(true), new End(), new Close())) {
             AmqpClient client = attached(receiver(0, queue));
-            assertThat(firstOf(client, 3).show()).isEqualTo("a");
+            firsts.add(firstOf(client, 3).show());
             client.send(end);
             client.next(end.getClass());
         }
 
-        assertThat(rest(queue)).containsExactly("a", "b", "c");
+        assertThat(firsts).containsExactly("a", "a*", "a*");
+        assertThat(rest(queue)).containsExactly("a*", "b*", "c*");
     }
 
     @ParameterizedTest
-    @CsvSource({"0,1,c", "1,1,ac", "1,2000000000,a", "4294967290,0,bc", "7,9,abc"})
+    @CsvSource({"0,1,c*", "1,1,a*c*", "1,2000000000,a*", "4294967290,0,b*c*", "7,9,a*b*c*"})
     void aRangeSettlesItsDeliveriesOnce(long first, long last, String left) throws Exception {
         AmqpClient client = attached(receiver(0, queue));
         Disposition range = settled(firstOf(client, 3), Accepted.getInstance())

@@ -69,7 +69,7 @@ class TerminusTest extends ListenerFixture {
         assertThat(drain(client, 0)).containsExactly("kept");
         detach(client, false);
         client.attach(lookup.copy().setSource(found));
-        assertThat(drain(client, 0)).containsExactly("kept");
+        assertThat(drain(client, 0)).containsExactly("kept*");
         detach(client, true);
         assertThat(client.attach(lookup).getSource()).isNull();
         assertThat(client.next(Detach.class).getError().getCondition()).isEqualTo(AmqpError.NOT_FOUND);

@@ -186,12 +186,10 @@ final class Addresses {
         }
         Completion<Found> found = completion.after(result -> {
             Found present = result;
-            if (!result.exists() && (earlier != null || routing == Routing.UNSTATED)) {
-                present = earlier != null ? earlier : Found.of(chooseFor(address));
+            if (!result.exists() && earlier != null) {
+                present = earlier;
                 present.readCount = result.readCount;
-                if (address.length() <= DestinationName.MAX_NAME_LENGTH) {
-                    remember(address, present);
-                }
+                remember(address, present);
             }
             if (routing == Routing.UNSTATED
                     && present.queue != null
@@ -204,19 +202,46 @@ final class Addresses {
                 completion.onDone(Objects.requireNonNullElse(present.targetOf(routing), plain));
             }
         });
-        find(address, cached(address).isPresent() ? found : client.socket.holdingSend(found));
+        Completion<Found> held = cached(address).isPresent() ? found : client.socket.holdingSend(found);
+        find(address, held.after(result -> {
+            if (result.exists() || earlier != null || routing != Routing.UNSTATED) {
+                held.onDone(result);
+                return;
+            }
+            chooseFor(address, held.after(kind -> {
+                Found chosen = Found.of(CoreNames.of(kind, address));
+                chosen.readCount = result.readCount;
+                if (address.length() <= DestinationName.MAX_NAME_LENGTH) {
+                    remember(address, chosen);
+                }
+                held.onDone(chosen);
+            }));
+        }));
     }
 
-    /** What an unknown address means for a message without a routing type. On Artemis, only wildcard subscribers would get it. */
-    private DestinationName chooseFor(String address) {
+    /**
+     * What an unknown address means for a message without a routing type. On Artemis, only wildcard subscribers would get it, and
+     * without one it would be discarded.
+     */
+    private void chooseFor(String address, Completion<Kind> completion) {
+        Gateway gateway = client.socket.gateway;
         if (CoreNames.isOnlyUuid(address)) {
-            return CoreNames.of(Kind.TEMPORARY_QUEUE, address);
-        } else if (SYNTAX.matcher(address).find() || client.socket.gateway.isQueueByRule(address)) {
-            return CoreNames.of(Kind.QUEUE, address);
+            completion.onDone(Kind.TEMPORARY_QUEUE);
+        } else if (SYNTAX.matcher(address).find() || gateway.isQueueByRule(address)) {
+            completion.onDone(Kind.QUEUE);
+        } else if (gateway.isTopicIfNew(address)) {
+            completion.onDone(Kind.TOPIC);
+        } else {
+            client.connection().lookups().hasWildcardFor(address, completion.after(matched -> {
+                if (matched) {
+                    completion.onDone(Kind.TOPIC);
+                } else {
+                    completion.onFailed(
+                            Errors.unsupported(
+                                    "a message without a routing type to the unknown address \"" + address + '"',
+                                    "give it a routing type, create its queue or topic, or set gateway.default-kinds=queue:* or topic:*"));
+                }
+            }));
         }
-        client.socket.warn(
-                "a message without a routing type makes a topic, which discards what no subscriber gets",
-                "to keep such messages, create the queue \"" + address + "\" first");
-        return CoreNames.of(Kind.TOPIC, address);
     }
 }

@@ -294,6 +294,9 @@ final class CoreConsumer implements Receiver.Listener {
             socket.warn("a consumer was closed", failure.text());
             session.replies.write(new Response.ConsumerEnded(id));
         } else {
+            if (browses) { // a client that reconnects would start the browser again, and again
+                session.replies.write(new Response.ConsumerEnded(id));
+            }
             socket.onFailed(failure);
         }
     }

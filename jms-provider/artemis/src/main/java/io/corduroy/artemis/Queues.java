@@ -183,7 +183,7 @@ final class Queues {
             completion.onDone(source);
         } else if (source.isQueue()
                 || (source.info().filter().isEmpty() && !source.info().durable())) {
-            String selector = Filters.toSelector(source.isQueue() ? Filters.withStoredNames(filter) : filter, true);
+            String selector = Filters.toSelector(filter, true);
             if (!refuses(filter, source.isQueue(), completion)) {
                 completion.onDone(source.withSelector(selector));
             }
@@ -193,9 +193,9 @@ final class Queues {
         }
     }
 
-    /** Fails the request if its filter could never match. */
+    /** Fails the request if a subscription could not have its filter. */
     private static boolean refuses(String filter, boolean ofQueue, Completion<?> completion) {
-        Optional<String> name = Filters.nameWithoutValue(filter, ofQueue);
+        Optional<String> name = ofQueue ? Optional.empty() : Filters.nameOnlyForQueues(filter);
         name.ifPresent(found -> completion.onFailed(Errors.unsupported(
                 "this use of " + found + " in a filter",
                 "use JMSXGroupID, JMS_CORDUROY_OriginalDestination or a property that the sender sets")));

@@ -204,9 +204,11 @@ class AddressesTest extends CoreFixture {
     }
 
     @Test
-    void aSendWithoutRoutingTypeReachesAWildcardSubscriberThatCameLater() throws Exception {
+    void aSendWithoutRoutingTypeToANewAddressIsRefusedUntilAWildcardMatches() throws Exception {
         ClientSession early = coreSession();
-        sendWithoutRoutingType(early, name + ".x", "a");
+        assertThatThrownBy(() -> sendWithoutRoutingType(early, name + ".x", "a"))
+                .as("a message that nothing would keep")
+                .hasMessageContaining("gateway.default-kinds");
         Session session = session();
         MessageConsumer subscriber = session.createConsumer(session.createTopic(name + ".#"));
 
@@ -234,12 +236,11 @@ class AddressesTest extends CoreFixture {
         assertThat(available(consumer)).isEqualTo(queueFirst ? List.of("a", "b") : List.of("b"));
     }
 
-    @Test
-    void aRuleCanMakeAQueueOfAnAddressWithoutRoutingType() throws Exception {
-        try (EmbeddedBroker ruled = EmbeddedBroker.inMemory(Map.of(
-                        "artemis.address", "127.0.0.1:0",
-                        "gateway.name-syntax", "artemis",
-                        "gateway.default-kinds", "queue:" + name));
+    @ParameterizedTest
+    @ValueSource(strings = {"queue", "topic"})
+    void aRuleGivesAnAddressWithoutRoutingTypeItsKind(String kind) throws Exception {
+        try (EmbeddedBroker ruled = EmbeddedBroker.inMemory(
+                        Map.of("artemis.address", "127.0.0.1:0", "gateway.default-kinds", kind + ":" + name));
                 ActiveMQConnectionFactory factory = new ActiveMQConnectionFactory(
                         "tcp://" + ruled.artemisAddress().orElseThrow());
                 Connection connection = factory.createConnection()) {
@@ -248,7 +249,7 @@ class AddressesTest extends CoreFixture {
 
             sendWithoutRoutingType(session.getCoreSession(), name, "a");
 
-            assertThat(available(session.createConsumer(queue()))).containsExactly("a");
+            assertThat(available(session.createConsumer(queue()))).hasSize(kind.equals("queue") ? 1 : 0);
         }
     }
 

@@ -76,7 +76,5 @@ class DefaultKindsTest {
     void aRuleNeedsAKindAndArtemisSyntax() {
         assertThatThrownBy(() -> new SecuredNode("gateway.name-syntax=artemis", "gateway.default-kinds=news.*").close())
                 .hasMessageContaining("topic:NAME");
-        assertThatThrownBy(() -> new SecuredNode("gateway.default-kinds=topic:*").close())
-                .hasMessageContaining("gateway.default-kinds needs gateway.name-syntax=artemis");
     }
 }

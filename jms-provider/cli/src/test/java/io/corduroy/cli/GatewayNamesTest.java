@@ -3,8 +3,10 @@ package io.corduroy.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.corduroy.client.AdminConnection;
 import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.harness.StompClient;
+import io.corduroy.protocol.AdminVerb;
 import jakarta.jms.Connection;
 import jakarta.jms.Destination;
 import jakarta.jms.InvalidDestinationException;
@@ -15,6 +17,7 @@ import jakarta.jms.Queue;
 import jakarta.jms.Session;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -165,7 +168,11 @@ class GatewayNamesTest {
             try (Connection own =
                     new CorduroyConnectionFactory(server.url).createConnection("ada", SecuredNode.PASSWORD)) {
                 Session session = own.createSession();
-                session.createSharedDurableConsumer(session.createTopic("t"), "stored", selector);
+                ((AdminConnection) own).administer(AdminVerb.TOPIC_CREATE, Map.of("name", "t"));
+                ((AdminConnection) own)
+                        .administer(
+                                AdminVerb.SUBSCRIPTION_CREATE,
+                                Map.of("topic", "t", "subscription", "stored", "shared", "true", "selector", selector));
                 send(session, session.createTopic("t"), "kept");
             }
             Session session = classic.createSession();

@@ -22,7 +22,7 @@ public interface CorduroyConnectionListener {
     default void onInterrupted(Connection connection, String reason) {}
 
     /**
-     * A non-durable subscriber or a temporary queue may have missed messages, and is receiving again.
+     * A non-durable subscriber, a stream reader or a temporary queue may have missed messages, and is receiving again.
      *
      * @param notice names the destination and the cause; its error code is {@code MESSAGES_MISSED}
      */

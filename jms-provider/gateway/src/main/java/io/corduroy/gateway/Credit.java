@@ -183,6 +183,9 @@ final class Credit {
                 && receiver.share.room() > 0) {
             ready = !returns.arePending() && (returnFirstIfExpired() || passFirst(from));
         }
+        if (receiver.isClosed()) {
+            return;
+        }
         long room = memory.room();
         boolean asks = demand(room);
         if (room == 0 && credit > 0) {
@@ -259,6 +262,13 @@ final class Credit {
             }
             pass(new InboundMessage(first, head, body, destinationOf(first, from)));
         } catch (JMSException | IOException | MalformedMessageException e) {
+            if ((browses || first.readByOffset()) && !BodyDownload.isLost(e)) { // it would never get the message
+                receiver.onClosedByBroker(Failure.refused(
+                        e instanceof OversizedException ? ErrorCode.MESSAGE_TOO_LARGE : ErrorCode.INVALID_ARGUMENT,
+                        "the next message of " + from + " cannot be delivered over " + host.gateway.protocol + ": "
+                                + e.getMessage()));
+                return false;
+            }
             onUndeliverable(first, from, e);
         }
         prefetch.removeFirst();

@@ -127,22 +127,19 @@ public final class Gateway {
         return context.config().get(GatewaySettings.OVERSIZED_GRACE);
     }
 
-    NameSyntax nameSyntax() {
+    /** Whose rules apply where Classic and Artemis disagree. */
+    public NameSyntax nameSyntax() {
         return context.config().get(GatewaySettings.NAME_SYNTAX);
     }
 
-    boolean isTopicIfNew(String name) {
+    /** Whether a rule makes a topic of a new address that does not state its kind. */
+    public boolean isTopicIfNew(String name) {
         return context.config().get(GatewaySettings.DEFAULT_KINDS).isTopic(name);
     }
 
-    /** Whether a rule makes a queue of a new address that does not state its kind. */
+    /** Whether a rule makes a queue of it. */
     public boolean isQueueByRule(String name) {
         return context.config().get(GatewaySettings.DEFAULT_KINDS).isQueue(name);
-    }
-
-    /** Whether an address that does not state its kind needs {@link GatewayConnection#resolveBare}. */
-    public boolean hasBareTopics() {
-        return nameSyntax() == NameSyntax.ARTEMIS;
     }
 
     /** Spreads the senders of a protocol without producer IDs over the queue partitions. */

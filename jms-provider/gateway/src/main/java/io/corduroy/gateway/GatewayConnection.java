@@ -305,7 +305,7 @@ public final class GatewayConnection {
 
     /**
      * Call before {@link #close} if the server ends the connection, and the client is not at fault. Its protocol does not tell which
-     * of the unsettled messages the application has seen, so they return without counting as delivered.
+     * of the unsettled messages the application has seen, so they return flagged, but without counting as delivered.
      */
     public void dismissReceivers() {
         dismissed = true;

@@ -42,6 +42,11 @@ public final class Lookups {
         });
     }
 
+    /** Whether a wildcard has been subscribed to that matches a topic. */
+    public void hasWildcardFor(String topic, Completion<Boolean> completion) {
+        lookUp(completion, done -> host.names.hasWildcardFor(topic, done));
+    }
+
     /** Describes a permanent queue; empty if it does not exist. */
     public void queue(DestinationName name, Completion<Optional<Names.Described>> completion) {
         lookUp(completion, done -> host.names.describeQueue(name, done));

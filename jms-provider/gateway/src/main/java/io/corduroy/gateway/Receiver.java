@@ -40,7 +40,7 @@ public final class Receiver {
         /** A browser has passed on all its messages. */
         void onBrowsed();
 
-        /** The broker has ended the receiver, for example because its queue was deleted. */
+        /** The server has ended the receiver, for example because its queue was deleted, or a browser would miss a message. */
         void onClosed(Failure failure);
 
         /** What the client does with its copies after a rollback. It never changes. */
@@ -107,7 +107,7 @@ public final class Receiver {
             if (gathering != null) {
                 stepAside.run();
             }
-            SelectorCheck.run(host.names, target, opened, () -> openResolved(target, opened));
+            openResolved(target, opened);
         };
         if (browses) {
             host.names.forBrowser(requested, completion.after(target -> opener.accept(target, completion)));
@@ -288,6 +288,20 @@ public final class Receiver {
      * @param seen these get the outcome; all others go back unseen
      */
     public void close(List<Unsettled> seen, Outcome outcome, Completion<Nothing> completion) {
+        close(seen, outcome, false, completion);
+    }
+
+    /**
+     * Closes the receiver of a client that has not said what its application has seen. All that it may have got comes back flagged
+     * as redelivered.
+     *
+     * @param seen only these count as delivered
+     */
+    public void closeUnreported(List<Unsettled> seen, Completion<Nothing> completion) {
+        close(seen, Outcome.RETURNED, true, completion);
+    }
+
+    private void close(List<Unsettled> seen, Outcome outcome, boolean flagsWritten, Completion<Nothing> completion) {
         if (closed) {
             completion.onDone(Nothing.NOTHING);
             return;
@@ -299,8 +313,15 @@ public final class Receiver {
                 .filter(each -> !each.counted || outcome != Outcome.RETURNED)
                 .toList());
         LaneRangeSet unseen = new LaneRangeSet();
-        unseen.addAll(settlement.take(settlement.select(each -> each.progress != Progress.QUEUED_TO_CONSUME)));
+        List<LaneRange> written = settlement.take(
+                settlement.select(each -> each.progress == Progress.QUEUED || each.progress == Progress.WRITTEN));
+        unseen.addAll(written);
+        unseen.addAll(settlement.take(settlement.select(each -> each.progress == Progress.UNWRITTEN)));
         unseen.addAll(credit.takeUnsent());
+        if (flagsWritten && !written.isEmpty()) {
+            host.steps.<Nothing>await(
+                    this::closesLate, Completion.ignored(), (done, stepAside) -> host.engine.flag(id, written, done));
+        }
         host.steps.await(this::closesLate, completion, (done, stepAside) -> {
             unseen.addAll(credit.takeUnsent());
             host.engine.closeConsumer(
@@ -314,7 +335,7 @@ public final class Receiver {
 
     /** Closes it at the server's wish. Only messages that the client has worked on in a transaction count as delivered. */
     void dismiss() {
-        close(settlement.select(each -> each.seen), Outcome.RETURNED, Completion.ignored());
+        closeUnreported(settlement.select(each -> each.seen), Completion.ignored());
     }
 
     void onClosedByBroker(Failure failure) {

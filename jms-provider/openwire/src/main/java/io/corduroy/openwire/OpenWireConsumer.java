@@ -26,6 +26,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Translates one consumer's prefetch, pulls and acknowledgments. A rollback releases nothing: the client redelivers by itself. */
 final class OpenWireConsumer implements Receiver.Listener {
+    /** In place of the last delivered sequence, if the server ends the connection. No client sends this value. */
+    static final long UNREPORTED = Long.MIN_VALUE;
+
     private final Id.ConsumerId id;
     private final Destination destination;
     private final boolean browses;
@@ -225,7 +228,11 @@ final class OpenWireConsumer implements Receiver.Listener {
     void close(long lastDelivered) {
         groups.clear();
         cancelPull();
-        receiver().close(dispatches.seen(lastDelivered), Outcome.RETURNED, Completion.ignored());
+        if (lastDelivered == UNREPORTED) {
+            receiver().closeUnreported(dispatches.seen(-1), Completion.ignored());
+        } else {
+            receiver().close(dispatches.seen(lastDelivered), Outcome.RETURNED, Completion.ignored());
+        }
     }
 
     @Override
@@ -236,7 +243,12 @@ final class OpenWireConsumer implements Receiver.Listener {
     @Override
     public void onClosed(Failure failure) {
         cancelPull();
-        replies.send(new Command.ConsumerControl(0, false, id, destination, true, 0));
+        if (!browses) {
+            replies.send(new Command.ConsumerControl(0, false, id, destination, true, 0));
+        }
         replies.raise(JmsExceptions.of(failure));
+        if (browses) { // the client's enumeration waits for this, even if its consumer is closed
+            onBrowsed();
+        }
     }
 }

@@ -247,7 +247,7 @@ final class OpenWireSocket implements LinkHandler<Command>, GatewayConnection.Li
             connection.onSocketClosed(reason);
         }
         if (dismissed && commands != null) {
-            commands.closeConsumers(-1);
+            commands.closeConsumers(OpenWireConsumer.UNREPORTED);
         }
         logOut(Completion.ignored());
     }

@@ -1,6 +1,5 @@
 package io.corduroy.server;
 
-import io.corduroy.client.engine.routing.NameSyntax;
 import io.corduroy.server.cluster.Topology;
 import io.corduroy.server.config.ConfigException;
 import io.corduroy.server.config.GatewaySettings;
@@ -129,10 +128,6 @@ final class NodeListeners {
         if (!config.get(GatewaySettings.ARTEMIS_ADVERTISED).isEmpty()
                 && config.get(GatewaySettings.ARTEMIS_ADDRESS).isEmpty()) {
             throw new ConfigException("artemis.advertised needs artemis.address");
-        }
-        if (!config.get(GatewaySettings.DEFAULT_KINDS).rules().isEmpty()
-                && config.get(GatewaySettings.NAME_SYNTAX) != NameSyntax.ARTEMIS) {
-            throw new ConfigException("gateway.default-kinds needs gateway.name-syntax=artemis");
         }
 
         for (ListenerProtocol protocol : ListenerProtocol.configured(config)) {

@@ -137,9 +137,6 @@ final class ConfiguredBroker
     <F extends CorduroyConnectionFactory> F configure(F factory) {
         factory.setUrl(url);
         RelaxedNames.options(properties.options()).forEach(factory::setOption);
-        if (!factory.hasOption("routing")) {
-            factory.setOption("routing", "true");
-        }
         Optional.ofNullable(properties.user()).ifPresent(factory::setUser);
         Optional.ofNullable(properties.password()).ifPresent(factory::setPassword);
         factory.setTokenProvider(tokens);

@@ -62,8 +62,7 @@ final class Commands {
     /** A reply to a requester that has left is dropped, because an error would end the service's connection. */
     private void send(StompFrame frame) throws MalformedFrameException {
         Work work = workOf(frame);
-        OutboundMessage message = Messages.toGateway(frame, destinations, socket.gateway.hasBareTopics());
-        message.persistent |= socket.forcePersistent;
+        OutboundMessage message = Messages.toGateway(frame, destinations, socket.hasBareNames());
         boolean isReply = work == null && message.destination.kind().isTemporary();
         Completion<Nothing> receipt = receipts.of(frame);
         sender.send(message, work == null ? null : work.transaction(), Completion.of(receipt::onDone, failure -> {

@@ -1,25 +1,24 @@
 package io.corduroy.stomp;
 
+import io.corduroy.client.engine.routing.NameSyntax;
+import io.corduroy.transport.MalformedFrameException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * Warns, once per listener, of each header that controls Artemis or RabbitMQ and has no effect here. None is refused, because
- * applications for Classic may use the same names for their own data. Any thread.
+ * Refuses the headers that control Artemis or RabbitMQ and would have no effect here. Applications for Classic may use the same
+ * names for their own data, so with Classic's syntax they are plain properties.
  */
 final class ForeignHeaders {
-
-    private static final Logger LOG = LoggerFactory.getLogger(ForeignHeaders.class);
 
     /** What to do instead, by header. */
     private static final Map<String, String> ON_SEND = new HashMap<>();
 
     private static final Map<String, String> ON_SUBSCRIBE = new HashMap<>();
+
+    /** A topic's subscriber and a temporary queue behave as these ask. */
+    private static final Map<String, String> ON_LASTING_QUEUE = new HashMap<>();
 
     private static final List<String> RABBITMQ_PREFIXES = List.of("/exchange/", "/amq/queue/", "/reply-queue/");
 
@@ -30,11 +29,12 @@ final class ForeignHeaders {
         instead(ON_SEND, "consumers can trust only JMSXUserID", "user-id");
         instead(ON_SEND, "use a composite destination", "CC", "BCC");
         instead(ON_SEND, "use a compacted stream", "_AMQ_LVQ_NAME");
-        instead(ON_SUBSCRIBE, "use activemq.exclusive, or /temp-queue/ for a private queue", "exclusive");
-        instead(ON_SUBSCRIBE, "use /temp-queue/ for a queue that ends with its connection", "auto-delete");
+        instead(ON_LASTING_QUEUE, "use activemq.exclusive, or /temp-queue/ for a private queue", "exclusive");
+        instead(ON_LASTING_QUEUE, "use /temp-queue/ for a queue that ends with its connection", "auto-delete");
         instead(ON_SUBSCRIBE, "use selector", "x-stream-filter", "x-stream-match-unfiltered");
         instead(ON_SUBSCRIBE, "consumers have no priorities", "x-priority");
         for (Map<String, String> command : List.of(ON_SEND, ON_SUBSCRIBE)) {
+            instead(command, "for a shared subscription, use /topic/TOPIC::NAME", "x-queue-name");
             instead(
                     command,
                     "configure the destination with \"corduroy queue alter\"",
@@ -44,17 +44,11 @@ final class ForeignHeaders {
                     "x-max-age",
                     "x-max-length",
                     "x-max-length-bytes",
-                    "x-max-priority",
-                    "x-message-ttl",
-                    "x-queue-name",
-                    "x-queue-type",
-                    "x-stream-filter-size-bytes",
-                    "x-stream-max-segment-size-bytes");
+                    "x-message-ttl");
         }
     }
 
-    /** Holds only this class's constants, so it is bounded. */
-    private final Set<String> reported = ConcurrentHashMap.newKeySet();
+    private ForeignHeaders() {}
 
     private static void instead(Map<String, String> command, String advice, String... headers) {
         for (String header : headers) {
@@ -62,38 +56,52 @@ final class ForeignHeaders {
         }
     }
 
-    void check(StompFrame frame, String peer) {
-        boolean sends = frame.command().equals("SEND");
-        if (!sends && !frame.command().equals("SUBSCRIBE")) {
+    static void refuse(StompFrame frame, NameSyntax syntax) throws MalformedFrameException {
+        if (syntax == NameSyntax.CLASSIC) {
             return;
         }
-        frame.headers().forEach((name, value) -> {
-            String advice = (sends ? ON_SEND : ON_SUBSCRIBE).get(name);
-            if (advice != null && !value.equals("false")) {
-                warn(frame.command() + " " + name, advice, peer);
+        switch (frame.command()) {
+            case "CONNECT", "STOMP" -> refuseVirtualHost(frame.text("host"));
+            case "SEND" -> refuse(frame, ON_SEND);
+            case "SUBSCRIBE" -> {
+                refuse(frame, ON_SUBSCRIBE);
+                String destination = frame.text("destination");
+                if (!destination.startsWith("/topic/") && !destination.startsWith("/temp-")) {
+                    refuse(frame, ON_LASTING_QUEUE);
+                }
             }
-        });
+            default -> {}
+        }
+    }
+
+    private static void refuse(StompFrame frame, Map<String, String> adviceByHeader) throws MalformedFrameException {
+        for (Map.Entry<String, String> header : frame.headers().entrySet()) {
+            String advice = adviceByHeader.get(header.getKey());
+            if (advice != null && !header.getValue().equals("false")) {
+                throw refusal("the header " + header.getKey(), advice);
+            }
+        }
+        if (frame.text("x-queue-type").equals("stream")) {
+            throw refusal("x-queue-type:stream", "run \"corduroy stream create\", and use /topic/");
+        }
         for (String prefix : RABBITMQ_PREFIXES) {
             if (frame.text("destination").startsWith(prefix)) {
-                warn("destination:" + prefix, "the whole text names a queue; use /queue/ or /topic/", peer);
+                throw refusal("a destination under " + prefix, "use /queue/ or /topic/");
             }
         }
     }
 
     /** Most clients send the server's host name, which cannot be told from a virtual host without a slash. */
-    void checkHost(String host, String peer) {
+    private static void refuseVirtualHost(String host) throws MalformedFrameException {
         if (host.startsWith("/") && host.length() > 1) {
-            warn("CONNECT host", "there are no virtual hosts, so all clients share their destinations", peer);
+            throw refusal(
+                    "a path in the header host",
+                    "there are no virtual hosts, so send host:/ and keep the names of destinations apart");
         }
     }
 
-    private void warn(String header, String advice, String peer) {
-        if (reported.add(header)) {
-            LOG.warn(
-                    "a STOMP header of another broker has no effect: header=\"{}\" peer={} advice={}",
-                    header,
-                    peer,
-                    advice);
-        }
+    private static MalformedFrameException refusal(String what, String advice) {
+        return new MalformedFrameException(what + " is not supported; " + advice
+                + " (the server setting gateway.name-syntax=classic accepts it without that effect)");
     }
 }

@@ -50,7 +50,7 @@ final class Messages {
         OutboundMessage out = new OutboundMessage(destinations.of(frame, "destination-type"));
         out.bare =
                 out.destination.kind() == DestinationName.Kind.QUEUE && Destinations.isBare(frame, "destination-type");
-        out.persistent = frame.flag("persistent");
+        out.persistent = frame.text("persistent").isBlank() || frame.flag("persistent");
         out.priority = (int) frame.number("priority", Integer.MIN_VALUE, Integer.MAX_VALUE, out.priority);
         out.expirationMs = frame.number("expires", 0, Long.MAX_VALUE, 0);
         out.timestampMs = frame.number("timestamp", 0, Long.MAX_VALUE, 0);

@@ -3,6 +3,7 @@ package io.corduroy.stomp;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
 import io.corduroy.client.engine.Nothing;
+import io.corduroy.client.engine.routing.NameSyntax;
 import io.corduroy.gateway.Credentials;
 import io.corduroy.gateway.Gateway;
 import io.corduroy.gateway.GatewayConnection;
@@ -32,23 +33,19 @@ final class StompSocket extends StreamSocket {
     private static final String SERVER = "Corduroy (ActiveMQ-compatible)";
 
     private final int idleTimeoutMs;
-    private final ForeignHeaders foreign;
-    final boolean forcePersistent;
     Version version = Version.V1_0;
 
     private StompParser parser = new StompParser();
     private @Nullable Commands commands;
 
-    StompSocket(
-            Gateway gateway,
-            Link<ByteBuffer> link,
-            boolean forcePersistent,
-            int idleTimeoutMs,
-            ForeignHeaders foreign) {
+    StompSocket(Gateway gateway, Link<ByteBuffer> link, int idleTimeoutMs) {
         super(gateway, link);
-        this.forcePersistent = forcePersistent;
         this.idleTimeoutMs = idleTimeoutMs;
-        this.foreign = foreign;
+    }
+
+    /** Whether reply addresses and the destinations of messages may lack a prefix, as on Artemis. */
+    boolean hasBareNames() {
+        return gateway.nameSyntax() == NameSyntax.ARTEMIS;
     }
 
     @Override
@@ -58,19 +55,23 @@ final class StompSocket extends StreamSocket {
             frame = parser.read(in).orElse(null);
             if (frame != null) {
                 StompTrace.FRAMES.onReceived(link, frame);
+                ForeignHeaders.refuse(frame, gateway.nameSyntax());
             }
             if (frame != null && commands != null) {
-                foreign.check(frame, link.peer());
                 commands.execute(frame);
             } else if (frame != null) {
                 connect(frame);
             }
         } catch (MalformedFrameException e) {
-            String receipt = frame == null ? null : frame.headers().get("receipt");
-            Failure failure = Failure.refused(ErrorCode.PROTOCOL, String.valueOf(e.getMessage()));
-            end(Completion.<Nothing>ignored()
-                    .precededBy(() -> fail(failure, receipt))); // earlier frames get their receipts
+            onMalformed(frame, e);
         }
+    }
+
+    /** Earlier frames get their receipts first. */
+    void onMalformed(@Nullable StompFrame frame, MalformedFrameException why) {
+        String receipt = frame == null ? null : frame.headers().get("receipt");
+        Failure failure = Failure.refused(ErrorCode.PROTOCOL, String.valueOf(why.getMessage()));
+        end(Completion.<Nothing>ignored().precededBy(() -> fail(failure, receipt)));
     }
 
     @Override
@@ -100,7 +101,6 @@ final class StompSocket extends StreamSocket {
         int readMs = heartbeatMs(beats[0]);
         int writeMs = heartbeatMs(beats.length < 2 ? "" : beats[1]);
         String clientId = Version.V1_1.unescape(frame.text("client-id"));
-        String host = frame.text("host");
         Map<String, String> headers = new LinkedHashMap<>();
         headers.put("version", agreed.number);
         headers.put("server", SERVER);
@@ -111,7 +111,6 @@ final class StompSocket extends StreamSocket {
         Completion<GatewayConnection> connected = Completion.of(
                 connection -> {
                     write(new StompFrame("CONNECTED", headers));
-                    foreign.checkHost(host, link.peer());
                     version = agreed;
                     parser.onConnected(agreed, gateway.maxMessageBytes());
                     link.setReadIdle(Math.max(idleTimeoutMs, 2 * readMs));

@@ -7,7 +7,6 @@ import io.corduroy.client.engine.routing.ConsumerTarget;
 import io.corduroy.client.engine.routing.NameText;
 import io.corduroy.gateway.GatewayConnection;
 import io.corduroy.gateway.InboundMessage;
-import io.corduroy.gateway.Outcome;
 import io.corduroy.gateway.Receiver;
 import io.corduroy.gateway.Unsettled;
 import io.corduroy.transport.MalformedFrameException;
@@ -70,7 +69,7 @@ final class Subscription implements Receiver.Listener {
         this.id = id;
         destination = frame.required("destination").trim();
         browses = frame.flag("browser");
-        showsBareNames = socket.gateway.hasBareTopics() && !Destinations.hasPrefix(destination);
+        showsBareNames = socket.hasBareNames() && !Destinations.hasPrefix(destination);
         int classic = (int) frame.number("activemq.prefetchSize", 0, Integer.MAX_VALUE, DEFAULT_PREFETCH);
         int rabbitMq = (int) frame.number("prefetch-count", 0, Integer.MAX_VALUE, 0); // 0 sets no limit
         int wanted = rabbitMq > 0 ? rabbitMq : Math.max(1, classic);
@@ -181,16 +180,15 @@ final class Subscription implements Receiver.Listener {
         return taken.stream().map(Held::handle).toList();
     }
 
-    /** What may be unread goes back without counting, as on Artemis. */
+    /** What may be unread goes back flagged, but without counting. */
     void close(Completion<Nothing> completion) {
         receiver()
-                .close(
+                .closeUnreported(
                         byKey.values().stream()
                                 .filter(each -> each.number() <= lastSeenNumber)
                                 .sorted(Comparator.comparingLong(Held::number))
                                 .map(Held::handle)
                                 .toList(),
-                        Outcome.RETURNED,
                         completion);
     }
 

@@ -1,11 +1,9 @@
 package io.corduroy.stomp;
 
 import io.corduroy.client.engine.Completion;
-import io.corduroy.client.engine.Failure;
 import io.corduroy.client.engine.routing.ConsumerTarget;
 import io.corduroy.gateway.GatewayConnection;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.selector.Selector;
 import io.corduroy.transport.MalformedFrameException;
@@ -58,9 +56,7 @@ final class Subscriptions {
 
     void subscribe(StompFrame frame) throws MalformedFrameException {
         DestinationName name = destinations.of(frame, "subscription-type");
-        if (name.kind() != DestinationName.Kind.QUEUE
-                || !socket.gateway.hasBareTopics()
-                || !Destinations.isBare(frame, "subscription-type")) {
+        if (name.kind() != DestinationName.Kind.QUEUE || !Destinations.isBare(frame, "subscription-type")) {
             subscribe(frame, name);
             return;
         }
@@ -71,7 +67,7 @@ final class Subscriptions {
                             try {
                                 subscribe(frame, found);
                             } catch (MalformedFrameException e) {
-                                socket.onFailed(Failure.refused(ErrorCode.PROTOCOL, String.valueOf(e.getMessage())));
+                                socket.onMalformed(frame, e);
                             }
                         },
                         socket::onFailed)));

@@ -25,9 +25,8 @@ class AcknowledgmentTest extends EveryVersion {
     }
 
     @ParameterizedTest
-    @CsvSource({"client,DISCONNECT,c", "client,UNSUBSCRIBE,c", "client-individual,DISCONNECT,a* c"})
-    void theUnacknowledgedReturnAndCountOnlyIfALaterOneWasAcknowledged(String mode, String end, String left)
-            throws IOException {
+    @CsvSource({"client,DISCONNECT,c*", "client,UNSUBSCRIBE,c*", "client-individual,DISCONNECT,a* c*"})
+    void theUnacknowledgedReturnFlagged(String mode, String end, String left) throws IOException {
         StompClient client = afterSending("a", "b", "c");
         client.subscribe(queue, "ack:" + mode);
         client.settle("ACK", receive(client, 3).get(1));
@@ -76,7 +75,7 @@ class AcknowledgmentTest extends EveryVersion {
     }
 
     @ParameterizedTest
-    @CsvSource({"COMMIT,b", "ABORT,a* b", "ABORT COMMIT,b"})
+    @CsvSource({"COMMIT,b*", "ABORT,a* b*", "ABORT COMMIT,b*"})
     void anAcknowledgmentNeedsItsCommit(String ends, String left) throws IOException {
         StompClient client = afterSending("a", "b");
         client.subscribe(queue, "ack:client");
@@ -107,11 +106,11 @@ class AcknowledgmentTest extends EveryVersion {
     void runsThatTakeOneMessageLeaveTheOthersUncounted() throws IOException {
         afterSending("a", "b", "c");
 
-        for (String expected : List.of("a", "b", "c")) {
+        for (String expected : List.of("a", "b2", "c2")) {
             StompClient run = connect();
             run.subscribe(queue, "ack:client-individual");
             Frame first = receive(run, 'd' - expected.charAt(0)).get(0);
-            assertThat(show(first)).isEqualTo(expected);
+            assertThat(first.text() + first.header("JMSXDeliveryCount")).isEqualTo(expected);
             run.settle("ACK", first);
             run.request("DISCONNECT");
         }

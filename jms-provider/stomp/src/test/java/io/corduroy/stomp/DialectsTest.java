@@ -3,18 +3,12 @@ package io.corduroy.stomp;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
-import io.corduroy.client.message.VendorProperties;
 import io.corduroy.harness.StompClient;
 import io.corduroy.harness.StompClient.Frame;
 import java.io.IOException;
-import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.slf4j.LoggerFactory;
 
 /** Headers of clients that were written for Artemis or RabbitMQ. */
 class DialectsTest extends StompFixture {
@@ -69,30 +63,19 @@ class DialectsTest extends StompFixture {
         assertThatThrownBy(() -> later.settle(command, stale, "requeue:false")).hasMessageContaining("ERROR");
 
         later.request("DISCONNECT");
-        assertThat(rest()).containsExactly("a", "b", "c");
+        assertThat(rest()).containsExactly("a*", "b*", "c*");
     }
 
     @ParameterizedTest
     @CsvSource(
             delimiter = ';',
-            value = {"AMQPriority > 4;use JMSPriority", "\"m.x-opt-kind\" = 1;annotation"})
-    void aSelectorThatOnlyArtemisEvaluatesIsLogged(String selector, String advice) throws IOException {
-        ListAppender<ILoggingEvent> lines = new ListAppender<>();
-        lines.list = new CopyOnWriteArrayList<>();
-        lines.start();
-        Logger log = (Logger) LoggerFactory.getLogger(VendorProperties.class);
-        log.addAppender(lines);
-        try {
-            connect().subscribe(queue, "selector:" + selector);
-        } finally {
-            log.detachAppender(lines);
-        }
+            value = {"AMQSize > 4;let the sender set", "\"m.x-opt-kind\" = 1;annotation"})
+    void aSelectorThatOnlyArtemisEvaluatesIsRefused(String selector, String advice) throws IOException {
+        StompClient client = connect();
 
-        assertThat(lines.list)
-                .map(ILoggingEvent::getFormattedMessage)
-                .singleElement()
-                .asString()
-                .contains(advice);
+        client.write("SUBSCRIBE", "id:1", "destination:" + queue, "selector:" + selector, "receipt:1");
+
+        assertThat(client.read().header("message")).contains(advice);
     }
 
     @Test
@@ -108,30 +91,38 @@ class DialectsTest extends StompFixture {
 
     @ParameterizedTest
     @CsvSource({
-        "SEND,expiration:60000,expiration",
-        "SEND,x-delay:5000,x-delay",
-        "SEND,_AMQ_LVQ_NAME:k,_AMQ_LVQ_NAME",
-        "SEND,destination:/exchange/a/b,/exchange/",
-        "SUBSCRIBE,x-message-ttl:5,x-message-ttl",
-        "SUBSCRIBE,auto-delete:true,auto-delete"
+        "SEND,expiration:60000,use expires",
+        "SEND,x-delay:5000,use AMQ_SCHEDULED_DELAY",
+        "SEND,_AMQ_LVQ_NAME:k,compacted stream",
+        "SEND,destination:/exchange/a/b,/topic/",
+        "SUBSCRIBE,destination:/amq/queue/a,/queue/",
+        "SUBSCRIBE,x-message-ttl:5,queue alter",
+        "SUBSCRIBE,auto-delete:true,/temp-queue/"
     })
-    void aHeaderWithoutEffectIsLoggedOnce(String command, String header, String named) throws IOException {
-        ListAppender<ILoggingEvent> lines = new ListAppender<>();
-        lines.list = new CopyOnWriteArrayList<>();
-        lines.start();
-        Logger log = (Logger) LoggerFactory.getLogger("io.corduroy.stomp");
-        log.addAppender(lines);
-        try {
-            connect().request(command, header, "destination:" + queue, "id:1", "x-trace:1");
-            connect().request(command, header, "destination:" + queue, "id:1");
-        } finally {
-            log.detachAppender(lines);
-        }
+    void aHeaderThatWouldHaveNoEffectIsRefused(String command, String header, String advice) throws IOException {
+        StompClient client = connect();
 
-        assertThat(lines.list)
-                .map(ILoggingEvent::getFormattedMessage)
-                .singleElement()
-                .asString()
-                .contains(named);
+        client.write(command, header, "destination:" + queue, "id:1", "receipt:1");
+
+        assertThat(client.read().header("message")).contains(advice, "gateway.name-syntax=classic");
+    }
+
+    @Test
+    void aVirtualHostIsRefused() throws IOException {
+        StompClient client = raw();
+
+        client.write("CONNECT", "accept-version:1.2", "host:/prod");
+
+        assertThat(client.read().header("message")).contains("no virtual hosts");
+    }
+
+    @Test
+    void headersThatDescribeWhatHappensAnywayAreAccepted() throws IOException {
+        StompClient client = connect();
+        client.subscribe(topic, "auto-delete:true", "exclusive:true");
+
+        client.send(topic, "a", "x-queue-type:quorum", "x-max-priority:9");
+
+        assertThat(client.receive().text()).isEqualTo("a");
     }
 }

@@ -54,11 +54,12 @@ class HeadersTest extends EveryVersion {
     }
 
     @Test
-    void aMessageIsNonPersistentTextByDefault() throws IOException {
+    void aMessageIsPersistentTextByDefault() throws IOException {
         assertThat(roundTrip("a:first", "a:second", "reply-to:me", "correlation-id:", "type:", "JMSXGroupID:"))
                 .containsAllEntriesOf(
                         Map.of("destination", queue, "priority", "4", "expires", "0", "a", "first", "reply-to", "me"))
-                .doesNotContainKeys("persistent", "redelivered", "content-length");
+                .containsEntry("persistent", "true")
+                .doesNotContainKeys("redelivered", "content-length");
     }
 
     @ParameterizedTest

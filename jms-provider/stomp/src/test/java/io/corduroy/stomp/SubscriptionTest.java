@@ -88,7 +88,7 @@ class SubscriptionTest extends EveryVersion {
         client.send(queue, "b");
         assertThat(client.receive().text()).isEqualTo("b");
         client.request("DISCONNECT");
-        assertThat(rest()).containsExactly("b");
+        assertThat(rest()).containsExactly("b*");
     }
 
     @Test

@@ -225,10 +225,10 @@ class WebSocketTest extends StompFixture {
     @Test
     void aCleanCloseCountsNoDeliveryAndALostSocketDoes() throws IOException {
         afterSending("notice");
-        for (boolean clean : List.of(true, true, false)) {
+        for (boolean clean : List.of(true, true, true, false, false)) {
             try (WebSocketClient page = connected()) {
                 page.send(TEXT, "SUBSCRIBE\nid:1\nack:client\ndestination:" + queue + "\n\n\0");
-                assertThat(page.receive().payload()).contains("notice").doesNotContain("redelivered:true");
+                assertThat(page.receive().payload()).contains("notice").doesNotContain("JMSXDeliveryCount:3");
                 if (clean) {
                     page.send(CLOSE, "");
                     assertClosed(page, 1000);
@@ -238,7 +238,7 @@ class WebSocketTest extends StompFixture {
 
         StompClient last = connect();
         last.subscribe(queue);
-        assertThat(show(last.receive())).isEqualTo("notice*");
+        assertThat(last.receive().headers()).containsEntry("JMSXDeliveryCount", "3");
     }
 
     private static void assertClosed(WebSocketClient client, int status) throws IOException {

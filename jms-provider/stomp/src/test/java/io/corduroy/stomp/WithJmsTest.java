@@ -5,29 +5,48 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.harness.StompClient;
 import io.corduroy.harness.StompClient.Frame;
+import jakarta.jms.DeliveryMode;
+import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
 import jakarta.jms.Message;
 import java.io.IOException;
-import java.util.Map;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a JMS application sees and sends, with {@code stomp.force-persistent}. */
+/** What a JMS application sees and sends. */
 @Tag("slow")
 class WithJmsTest extends StompFixture {
-    WithJmsTest() {
-        super(Map.of("stomp.force-persistent", "true"));
+    @ParameterizedTest
+    @CsvSource({"a:b,true", "persistent:,true", "persistent:false,false", "JMSDeliveryMode:1,false"})
+    void aMessageIsPersistentUnlessItSaysOtherwise(String header, boolean persistent) throws Exception {
+        connect().send(queue, "over TCP", header);
+        new StompClient(webSocket()).connect("1.2").send(queue, "over WebSocket", header);
+
+        try (JMSContext jms = new CorduroyConnectionFactory(broker.url()).createContext()) {
+            JMSConsumer consumer = jms.createConsumer(jms.createQueue(name));
+            assertThat(List.of(
+                            consumer.receive().getJMSDeliveryMode(),
+                            consumer.receive().getJMSDeliveryMode()))
+                    .containsOnly(persistent ? DeliveryMode.PERSISTENT : DeliveryMode.NON_PERSISTENT);
+        }
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"a:b", "persistent:false", "JMSDeliveryMode:1"})
-    void everyMessageIsPersistent(String header) throws IOException {
-        StompClient client = connect();
-        client.send(queue, "a", header);
-        client.subscribe(queue);
-        assertThat(client.receive().headers()).containsEntry("persistent", "true");
+    @Test
+    void aBareNameMeansTheTopicThatExists() throws Exception {
+        try (JMSContext jms = new CorduroyConnectionFactory(broker.url()).createContext()) {
+            JMSConsumer subscriber = jms.createConsumer(jms.createTopic(name));
+            StompClient client = connect();
+            client.subscribe(name);
+
+            client.send(name, "a");
+
+            assertThat(client.receive().headers()).containsEntry("destination", "/topic/" + name);
+            assertThat(subscriber.receiveBody(String.class)).isEqualTo("a");
+        }
     }
 
     @Test

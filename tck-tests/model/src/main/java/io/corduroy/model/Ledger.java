@@ -38,6 +38,7 @@ final class Ledger {
     private final Set<String> waivedCharges = new HashSet<>();
     private final Set<String> waivedBurials = new HashSet<>();
     private boolean waivesCopies;
+    private int maxUnseenCount = 1;
 
     /** Before a send. */
     synchronized void sending(int id, String address, boolean expires) {
@@ -51,6 +52,11 @@ final class Ledger {
         entry(id).owed = !entry(id).expires;
     }
 
+    /** Before a stop or drain. It flags what the clients may have seen, which raises a count once, however often it happens. */
+    synchronized void stopping() {
+        maxUnseenCount = 2;
+    }
+
     /** An application has got a message. */
     synchronized void delivered(int id, int count) {
         Entry entry = entry(id);
@@ -58,7 +64,7 @@ final class Ledger {
             entry.committed = false;
         } else if (entry.committed) {
             throw new Violation("repeated", "#" + id + " arrives after the commit that consumed it");
-        } else if (!entry.seen && count > 1 && !entry.expires && !waivedCharges.contains(entry.address)) {
+        } else if (!entry.seen && count > maxUnseenCount && !entry.expires && !waivedCharges.contains(entry.address)) {
             throw new Violation("charged", "no application has seen #" + id + ", but its delivery count is " + count);
         }
         entry.seen = true;

@@ -116,6 +116,7 @@ final class LedgerDriver extends Run {
     synchronized void onFault(boolean crash) {
         super.onFault(crash);
         faulting = true;
+        ledger.stopping();
         if (crash) { // what was dispatched may then count as delivered (3.5.11)
             history.targets().forEach(target -> ledger.waiveCharges(target.get(0)));
         }

@@ -33,6 +33,14 @@ class LedgerTest {
     }
 
     @Test
+    void aStopFlagsAnUnseenMessageOnce() {
+        ledger.stopping();
+
+        ledger.delivered(0, 2);
+        assertThatThrownBy(() -> ledger.delivered(1, 3)).hasMessageStartingWith("charged");
+    }
+
+    @Test
     void anUnseenMessageIsNeitherChargedNorBuried() {
         assertThatThrownBy(() -> ledger.delivered(0, 2)).hasMessageStartingWith("charged");
         assertThatThrownBy(() -> ledger.deadLetter(1, true)).hasMessageStartingWith("buried");

@@ -32,9 +32,9 @@ record QpidClient(Provider broker, List<String> addresses, String amqpOptions) i
             Group.of(
                     2,
                     Effect.LIMITED_DELIVERIES,
-                    "jms.redeliveryPolicy.maxRedeliveries=0&jms.redeliveryPolicy.outcome=REJECTED",
-                    "jms.redeliveryPolicy.maxRedeliveries=0",
-                    "jms.redeliveryPolicy.maxRedeliveries=1&jms.redeliveryPolicy.outcome=REJECTED"),
+                    "jms.redeliveryPolicy.maxRedeliveries=1&jms.redeliveryPolicy.outcome=REJECTED",
+                    "jms.redeliveryPolicy.maxRedeliveries=1",
+                    "jms.redeliveryPolicy.maxRedeliveries=2&jms.redeliveryPolicy.outcome=REJECTED"),
             Group.of(
                             4,
                             Effect.ASYNCHRONOUS_SEND,

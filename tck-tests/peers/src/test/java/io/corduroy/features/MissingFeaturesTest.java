@@ -179,14 +179,6 @@ class MissingFeaturesTest extends FeatureFixture {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"AMQPriority", "AMQSize", "JMSXDeliveryCount", "JMSDeliveryTime"})
-    void selectingByAValueThatOnlyTheOtherBrokerHasDrawsAWarning(String identifier) throws Exception {
-        session.createConsumer(queue, "note = 'it''s AMQDurable' AND " + identifier + " IS NOT NULL");
-
-        assertThat(logged()).containsOnlyOnce("no value in a selector").contains(identifier);
-    }
-
-    @ParameterizedTest
     @ValueSource(strings = {"_AMQ_LVQ_NAME", "JMSPriority"})
     void settingAPropertyThatControlsTheOtherBrokerDrawsAWarning(String property) throws Exception {
         session("strictPropertyNames=false", Session.AUTO_ACKNOWLEDGE)

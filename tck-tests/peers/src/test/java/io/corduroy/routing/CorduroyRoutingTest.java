@@ -22,9 +22,6 @@ import jakarta.jms.ResourceAllocationException;
 import jakarta.jms.Session;
 import jakarta.jms.XAConnection;
 import jakarta.jms.XASession;
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -295,21 +292,15 @@ class CorduroyRoutingTest extends BrokerFixture implements ClassicCases, Artemis
     }
 
     @Test
-    void aPlainUrlTakesNamesLiterallyAndWarnsOnce() throws Exception {
-        PrintStream before = System.err;
-        ByteArrayOutputStream log = new ByteArrayOutputStream();
-        System.setErr(new PrintStream(log, true, StandardCharsets.UTF_8));
+    void aPlainUrlRoutesUnlessThatIsTurnedOff() throws Exception {
         try (RoutingClient plain = connectWith("");
-                RoutingClient silent = connectWith("?routing=false")) {
-            plain.send("q:$.a,$.b", "1", "2");
-            silent.send("q:$.a,$.b", "1");
+                RoutingClient literal = connectWith("?routing=false")) {
+            plain.send("q:$.a,$.b", "1");
+            literal.send("q:$.a,$.b", "2");
 
-            plain.expect(plain.consumer("q:$.a"));
-            plain.expect(plain.consumer("q:$.a,$.b"), "1", "2");
-        } finally {
-            System.setErr(before);
+            plain.expect(plain.consumer("q:$.a"), "1");
+            literal.expect(literal.consumer("q:$.a,$.b"), "2");
         }
-        assertThat(log.toString(StandardCharsets.UTF_8)).containsOnlyOnce("routing=true");
     }
 
     @Test

@@ -135,7 +135,7 @@ final class ClassicSecurity {
         }
         if (kind.equals("queue") && pattern.name().startsWith("Consumer.")) {
             entry.unsupported(
-                    "the first consumer of a virtual topic's queue also needs consume on the topic; grant it unless another entry does, or create the queue with routing=true");
+                    "the first consumer of a virtual topic's queue also needs consume on the topic; grant it unless another entry does, or create the queue first");
         }
         for (Map.Entry<String, String> right : RIGHTS) {
             for (String principal : principals(entry.take(right.getKey(), ""))) {

@@ -54,7 +54,7 @@ class DrainTest {
     }
 
     @Test
-    void clientsMoveWithoutRedeliveriesAndOnlyTheTrafficCheckFails() throws Exception {
+    void clientsMoveWithTheirPrefetchFlaggedAndOnlyTheTrafficCheckFails() throws Exception {
         Node first = start(1);
         Node second = start(2);
         Await.until("both are ready", () -> status(first, "traffic") == 200 && status(second, "traffic") == 200);
@@ -87,11 +87,11 @@ class DrainTest {
                 .containsExactly(503, 200, 200);
         Await.until("the JMS clients have moved", () -> hasJmsClients(second) && !hasJmsClients(first));
         for (Worker worker : workers) {
-            assertThat(worker.receiveAll()).containsExactly("0", "1", "2", "3", "4", "5");
+            assertThat(worker.receiveAll()).containsExactly("0", "1*", "2*", "3*", "4*", "5*");
         }
         // Artemis' client tries its own node first, so it comes back until that has stopped.
         assertThat(reconnected.get().getErrorCode()).isEqualTo("FAILOVER");
-        assertThat(core.receiveAll()).containsExactly("0", "1", "2", "3", "4", "5");
+        assertThat(core.receiveAll()).containsExactly("0", "1*", "2*", "3*", "4*", "5*");
 
         drain(second, 1, true);
 

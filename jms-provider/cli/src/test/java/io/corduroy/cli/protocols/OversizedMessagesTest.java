@@ -9,19 +9,32 @@ import io.corduroy.harness.Await;
 import io.corduroy.harness.StompClient;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.server.EmbeddedBroker;
+import jakarta.jms.Connection;
+import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
+import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.Queue;
+import jakarta.jms.Session;
+import jakarta.jms.Topic;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Enumeration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import org.apache.activemq.ActiveMQConnectionFactory;
+import org.apache.activemq.artemis.jms.client.ActiveMQJMSConnectionFactory;
+import org.apache.qpid.protonj2.types.Symbol;
+import org.apache.qpid.protonj2.types.transport.Attach;
+import org.apache.qpid.protonj2.types.transport.Detach;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -44,6 +57,7 @@ class OversizedMessagesTest {
         broker = EmbeddedBroker.inMemory(Map.of(
                 "openwire.address", "127.0.0.1:0",
                 "amqp.address", "127.0.0.1:0",
+                "artemis.address", "127.0.0.1:0",
                 "stomp.address", "127.0.0.1:0",
                 "gateway.max-message-size", "64KiB"));
         ours = new CorduroyConnectionFactory(broker.url()).createContext();
@@ -85,6 +99,77 @@ class OversizedMessagesTest {
             client.subscribe("/queue/" + name);
 
             assertLeftToOthers(1, 2 << 20, () -> client.receive().text());
+        }
+    }
+
+    private void fillWithALargeOneInTheMiddle() {
+        Queue queue = ours.createQueue(name);
+        ours.createProducer().send(queue, "a").send(queue, "x".repeat(100_000)).send(queue, "b");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true", "false"})
+    void aStompBrowserOrReaderFails(boolean browses) throws Exception {
+        if (browses) {
+            fillWithALargeOneInTheMiddle();
+        } else {
+            try (AdminConnection admin =
+                    (AdminConnection) new CorduroyConnectionFactory(broker.url()).createConnection()) {
+                admin.administer(AdminVerb.TOPIC_CREATE, Map.of("name", name, "stream", "true", "partitions", "1"));
+            }
+            Topic stream = ours.createTopic(name);
+            ours.createProducer()
+                    .send(stream, "a")
+                    .send(stream, "x".repeat(100_000))
+                    .send(stream, "b");
+        }
+        try (StompClient client = new StompClient(portOf(broker.stompAddress())).connect("1.2")) {
+            client.subscribe(
+                    browses ? "/queue/" + name : "/topic/" + name + "?stream.start=earliest", "browser:" + browses);
+
+            assertThat(client.receive().text()).isEqualTo("a");
+            assertThat(client.read().header("message")).contains("gateway.max-message-size");
+        }
+    }
+
+    @Test
+    void anAmqpBrowserFails() throws Exception {
+        fillWithALargeOneInTheMiddle();
+        try (AmqpClient client = new AmqpClient(
+                        new InetSocketAddress(InetAddress.getLoopbackAddress(), portOf(broker.amqpAddress())))
+                .logIn()) {
+            Attach browser = AmqpClient.receiver(0, name);
+            browser.getSource().setDistributionMode(Symbol.valueOf("copy"));
+            client.attach(browser);
+
+            client.send(client.flow(0, 5));
+
+            assertThat(client.receive().show()).isEqualTo("a");
+            assertThat(client.next(Detach.class).getError().getDescription()).contains("gateway.max-message-size");
+        }
+    }
+
+    /** Their enumerations cannot throw. */
+    @ParameterizedTest
+    @CsvSource({"openwire,''", "core,''", "core,?reconnectAttempts=-1&retryInterval=10"})
+    void aJmsBrowserEndsAndItsExceptionListenerIsTold(String protocol, String options) throws Exception {
+        fillWithALargeOneInTheMiddle();
+        ConnectionFactory factory = protocol.equals("core")
+                ? new ActiveMQJMSConnectionFactory(
+                        "tcp://" + broker.artemisAddress().orElseThrow() + options)
+                : new ActiveMQConnectionFactory(
+                        "tcp://" + broker.openWireAddress().orElseThrow());
+        CompletableFuture<JMSException> told = new CompletableFuture<>();
+        try (Connection connection = factory.createConnection()) {
+            connection.setExceptionListener(told::complete);
+            connection.start();
+            Session session = connection.createSession();
+
+            Enumeration<?> messages =
+                    session.createBrowser(session.createQueue(name)).getEnumeration();
+
+            assertThat(Collections.list(messages)).hasSizeLessThan(2);
+            assertThat(told).succeedsWithin(Duration.ofMillis(WAIT_MS));
         }
     }
 

@@ -4,7 +4,6 @@ import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.stream.StreamStart;
-import io.corduroy.transport.Log;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +13,6 @@ import java.util.Map;
  * continues exactly where it was after any reconnection or failover.
  */
 final class OffsetReader {
-    private static final Log LOG = Log.of(OffsetReader.class);
     private static final int WAIT_MS = 5_000;
     private static final int MAX_READ_BYTES = 1 << 20;
 
@@ -178,12 +176,10 @@ final class OffsetReader {
         if (!fetched.isOutOfRange()) {
             position.onFetched(fetched);
         } else if (fetched.offset() < fetched.startOffset()) {
-            LOG.warn(
-                    "retention removed messages before they were read: stream={} partition={} offsets={}..{}",
-                    spec.destination().name(),
-                    position.share,
-                    fetched.offset(),
-                    fetched.startOffset() - 1);
+            String cause = "retention or a trim removed the offsets " + fetched.offset() + " to "
+                    + (fetched.startOffset() - 1) + " of partition " + position.share + " before they were read";
+            outbox.onGapAhead(spec.consumerId());
+            outbox.onGap(new Gap(List.of(spec), List.of(), cause));
             position.skipTo(fetched.startOffset());
         } else {
             fail(Failure.invalid(StreamStart.outOfRange(

@@ -95,7 +95,6 @@ public record BrokerUrl(
         Map<String, String> options = new LinkedHashMap<>();
         Map<String, String> nodeOptions = new LinkedHashMap<>();
         if (translated.isPresent()) {
-            options.put(RoutingMode.OPTION, "true");
             if (ForeignUrls.mayBeClassic(written)) {
                 options.put("strictPropertyNames", "false");
             }

@@ -42,7 +42,7 @@ public record ClientOptions(
         boolean strictPropertyNames,
         boolean keepJvmAlive,
         boolean reportMissedMessages,
-        RoutingMode routing,
+        boolean routing,
         boolean verifyHostName,
         Map<String, String> tls) {
 
@@ -106,7 +106,7 @@ public record ClientOptions(
                 flag(all, "strictPropertyNames"),
                 flag(all, "keepJvmAlive"),
                 flag(all, "reportMissedMessages"),
-                RoutingMode.of(value(all, RoutingMode.OPTION)),
+                flag(all, "routing"),
                 flag(all, "tls.verifyHostName"),
                 Map.copyOf(tls));
     }

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -149,7 +150,11 @@ final class MessageProperties {
     String groupId() {
         return received != null
                 ? received.groupId().orElse("")
-                : values.get(PropertyNames.GROUP_ID) instanceof String id ? id : "";
+                : values.get(PropertyNames.GROUP_ID) instanceof String id ? id : artemisGroupId();
+    }
+
+    private String artemisGroupId() {
+        return Objects.toString(values.get(PropertyNames.ARTEMIS_GROUP_ID), "");
     }
 
     boolean contains(@Nullable String name) {
@@ -253,6 +258,9 @@ final class MessageProperties {
             received.groupId().ifPresent(fields::groupId);
             received.groupSeq().ifPresent(fields::groupSeq);
             return;
+        }
+        if (values.get(PropertyNames.GROUP_ID) == null && !artemisGroupId().isEmpty()) {
+            fields.groupId(artemisGroupId());
         }
         values.forEach((name, value) -> {
             if (name.equals(PropertyNames.GROUP_ID)) {

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** Which names an application may give to properties (Jakarta Messaging 3.1, 3.5.1, 3.5.9, 3.5.10 and 3.8.1.1). */
 final class PropertyNames {
     static final String GROUP_ID = "JMSXGroupID";
+    static final String ARTEMIS_GROUP_ID = "_AMQ_GROUP_ID";
     static final String GROUP_SEQ = "JMSXGroupSeq";
     static final String DELIVERY_COUNT = "JMSXDeliveryCount";
 

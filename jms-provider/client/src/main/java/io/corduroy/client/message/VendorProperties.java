@@ -1,18 +1,16 @@
 package io.corduroy.client.message;
 
+import io.corduroy.client.engine.routing.ForeignSelector;
 import io.corduroy.transport.Log;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
  * Warns once per name about properties that have a meaning in ActiveMQ Classic or Artemis and are plain properties here:
- * those that control the broker when they are set, and those that the broker sets when they are read or selected.
+ * those that control the broker when they are set, and those that the broker sets when they are read.
  */
 public final class VendorProperties {
     /** Classic removes it when the delay has passed, so that copying all properties does not delay the next message. */
@@ -41,6 +39,7 @@ public final class VendorProperties {
     /** The send either honors or rejects these. */
     private static final Set<String> HANDLED = Set.of(
             "_AMQ_DUPL_ID",
+            PropertyNames.ARTEMIS_GROUP_ID,
             "_AMQ_SCHED_DELIVERY",
             SCHEDULED_DELAY,
             "AMQ_SCHEDULED_CRON",
@@ -53,55 +52,11 @@ public final class VendorProperties {
 
     private static final String USE_HEADER = "use the header field's own getter or setter";
 
-    /** What to do instead, by the name of a property that only the other broker sets. */
-    private static final Map<String, String> NEVER_SET = new HashMap<>();
-
-    static {
-        instead(
-                "use JMS_CORDUROY_OriginalDestination",
-                "_AMQ_ORIG_ADDRESS",
-                "_AMQ_ORIG_QUEUE",
-                "_AMQ_ORIG_ROUTING_TYPE",
-                "AMQAddress");
-        instead("use JMS_CORDUROY_MoveReason", "dlqDeliveryFailureCause", "originalExpiration", "_AMQ_ACTUAL_EXPIRY");
-        instead("use JMSMessageID", "_AMQ_ORIG_MESSAGE_ID", "scheduledJobId", "AMQUserID");
-        instead("use JMSDeliveryMode", "originalDeliveryMode", "AMQDurable");
-        instead("use JMSTimestamp", "JMSActiveMQBrokerInTime", "JMSActiveMQBrokerOutTime", "AMQTimestamp");
-        instead(USE_HEADER, "JMSDeliveryTime");
-        instead("use JMSPriority", "AMQPriority");
-        instead("use JMSExpiration", "AMQExpiration");
-        instead("use JMSXGroupID", "_AMQ_GROUP_ID", "AMQGroupID");
-        instead("use JMSXUserID", "_AMQ_VALIDATED_USER");
-        instead("let the sender set a property", "_AMQ_LARGE_SIZE", "AMQSize", "JMSActiveMQBrokerPath");
-        instead("let the consumer remember which groups it has seen", "JMSXGroupFirstForConsumer");
-    }
-
-    /** A string literal or an identifier of a selector. */
-    private static final Pattern WORD = Pattern.compile("'[^']*+'|\\p{javaJavaIdentifierPart}++");
-
     private final Set<String> reported = ConcurrentHashMap.newKeySet();
     private final Consumer<String> warning;
 
     VendorProperties(Consumer<String> warning) {
         this.warning = warning;
-    }
-
-    private static void instead(String advice, String... names) {
-        for (String name : names) {
-            NEVER_SET.put(name, advice);
-        }
-    }
-
-    /** Warns about each identifier of a selector that has a value only on the other brokers. */
-    public static void checkSelector(String selector) {
-        for (Matcher word = WORD.matcher(selector); word.find(); ) {
-            String name = word.group();
-            String advice =
-                    name.equals(PropertyNames.DELIVERY_COUNT) ? "check it in the application" : NEVER_SET.get(name);
-            if (advice != null) {
-                PROCESS.warn("Corduroy gives " + name + " no value in a selector; " + advice);
-            }
-        }
     }
 
     /** Logs a difference from the other brokers once per process. */
@@ -122,7 +77,9 @@ public final class VendorProperties {
 
     /** The application asked a received message for a property that it does not have. */
     void onMissing(String name) {
-        String advice = isHeader(name) ? USE_HEADER : NEVER_SET.get(name);
+        String advice = isHeader(name)
+                ? USE_HEADER
+                : ForeignSelector.alternativeTo(name).orElse(null);
         if (advice != null) {
             warn("Corduroy does not set the property " + name + "; " + advice);
         }

@@ -2,7 +2,6 @@ package io.corduroy.client.routing;
 
 import io.corduroy.client.CorduroyDestination;
 import io.corduroy.client.config.ClientOptions;
-import io.corduroy.client.config.RoutingMode;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
 import io.corduroy.client.engine.routing.ConsumerTarget;
@@ -11,7 +10,6 @@ import io.corduroy.client.engine.routing.NameSyntax;
 import io.corduroy.client.engine.routing.Names;
 import io.corduroy.client.error.JmsExceptions;
 import io.corduroy.client.link.ConnectionCore;
-import io.corduroy.client.message.VendorProperties;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.SubscriptionSpec;
@@ -35,13 +33,8 @@ public final class NameResolver {
 
     public NameResolver(ConnectionCore core, ClientOptions options, IntSupplier sessionIds, IntSupplier consumerIds) {
         this.options = options;
-        NameRules rules = new NameRules(
-                options.routing() == RoutingMode.ON,
-                options.routing() == RoutingMode.OFF,
-                options.sharedLink(),
-                options.redelivery(),
-                true,
-                NameSyntax.MIXED);
+        NameRules rules =
+                new NameRules(options.routing(), options.sharedLink(), options.redelivery(), true, NameSyntax.MIXED);
         this.names = new Names(new BlockingCalls(core), rules, sessionIds, consumerIds);
     }
 
@@ -62,17 +55,14 @@ public final class NameResolver {
             CorduroyDestination destination, SubscriptionSpec subscription, @Nullable String selector, Opener<T> opener)
             throws JMSException {
         ConsumerTarget requested = literal(destination, subscription, selector);
-        BiConsumer<ConsumerTarget, Completion<T>> open = (target, opened) -> {
-            VendorProperties.checkSelector(target.selector());
-            BlockingCalls.complete(() -> opener.open(target), opened);
-        };
+        BiConsumer<ConsumerTarget, Completion<T>> open =
+                (target, opened) -> BlockingCalls.complete(() -> opener.open(target), opened);
         return BlockingCalls.resultOf(result -> names.openConsumer(requested, open, result));
     }
 
     /** Resolves a browser's destination and selector. */
     public ConsumerTarget forBrowser(CorduroyDestination destination, @Nullable String selector) throws JMSException {
         ConsumerTarget requested = literal(destination, SubscriptionSpec.OF_QUEUE, selector);
-        VendorProperties.checkSelector(requested.selector());
         return BlockingCalls.resultOf(result -> names.forBrowser(requested, result));
     }
 

@@ -65,7 +65,7 @@ final class ForeignRedelivery {
             warnings.accept(
                     "the broker URL has no redelivery policy, so each destination's settings apply, by default 10"
                             + " deliveries without delay as in Artemis; for ActiveMQ Classic's 7 deliveries, 1 s apart and in order, add"
-                            + " jms.redeliveryPolicy.maximumRedeliveries=6; a corduroy:// URL with routing=true does not warn");
+                            + " jms.redeliveryPolicy.maximumRedeliveries=6; a corduroy:// URL does not warn");
         }
     }
 }

@@ -102,10 +102,9 @@ public record UrlOption(String name, String defaultValue, String description) {
                             + "content-type. With a URL that may be Classic's, the default is false."),
             new UrlOption(
                     "routing",
-                    "",
+                    "true",
                     "Whether wildcards, virtual topics, composite destinations, address::queue and options in destination "
-                            + "names are interpreted. On with a Classic or Artemis URL and in the Spring Boot starter. "
-                            + "Otherwise such names are literal and, unless this is false, the client logs a warning."),
+                            + "names are interpreted. With false, such names are literal."),
             new UrlOption(
                     "largeMessageBytes",
                     "10485760",

@@ -56,5 +56,5 @@ export function bindingNote(queue) {
     .catch(failure => failure.status === 404 ? [] : Promise.reject(failure));
   return panel(h('section', {class: 'card'}, h('h2', {}, 'Virtual topic'), line), load, rows => fill(line, rows.length > 0
     ? [badge('Bound', 'good'), ' Receives every message published to ', destinationLink('topic', topic)]
-    : [badge('Not bound', 'warn'), ` Receives nothing from ${patternOf(topic) ?? topic} until a client with routing=true uses this queue.`]));
+    : [badge('Not bound', 'warn'), ` Receives nothing from ${patternOf(topic) ?? topic} until a client uses this queue.`]));
 }

@@ -44,12 +44,6 @@ public final class GatewaySettings {
             List.of(),
             "Serve STOMP clients at these addresses, with TLS if tls.enabled is set. Empty: off.");
 
-    public static final Setting<Boolean> STOMP_FORCE_PERSISTENT = Setting.of(
-            "stomp.force-persistent",
-            ValueType.flag(),
-            false,
-            "Store every STOMP message as persistent. Otherwise a restart or failover loses those without the header persistent:true.");
-
     public static final Setting<Long> STOMP_IDLE_TIMEOUT = Setting.of(
             "stomp.idle-timeout",
             ValueType.durationMs("0", "1d"),
@@ -94,13 +88,13 @@ public final class GatewaySettings {
             "gateway.name-syntax",
             ValueType.oneOf(NameSyntax.class),
             NameSyntax.MIXED,
-            "How OpenWire, AMQP, STOMP and Core names are read. classic: :: and # are ordinary characters. artemis: an address without a kind can be a topic. Use the same on all nodes.");
+            "How OpenWire, AMQP, STOMP and Core names are read. classic: :: and # are ordinary characters, and other brokers' STOMP headers are plain properties. artemis: a pattern needs no kind, and STOMP names no prefix. Use the same on all nodes.");
 
     public static final Setting<DefaultKinds> DEFAULT_KINDS = Setting.of(
             "gateway.default-kinds",
             ValueType.defaultKinds(),
             DefaultKinds.NONE,
-            "What an address without a kind becomes if no queue or topic has its name. The first match decides; without one it is a queue, but over Core a topic. Needs gateway.name-syntax=artemis. Use the same on all nodes.");
+            "What an address without a kind becomes if no queue or topic has its name. The first match decides; without one it is a queue, but a Core message is refused unless a wildcard matches. Use the same on all nodes.");
 
     private GatewaySettings() {}
 }

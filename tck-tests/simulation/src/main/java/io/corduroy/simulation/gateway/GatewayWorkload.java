@@ -138,18 +138,20 @@ public final class GatewayWorkload {
         switch (chance.between(0, weather == Weather.FAULTS ? 6 : 2)) {
             case 0 -> {
                 stage.totals.count("gateways stopped");
+                jobs.onStopping();
                 gateway.stop(() -> {
                     restart.run();
                     next.run();
                 });
             }
             case 1 -> restartBroker(next); // a drain
-            case 2 ->
-                gateway.stop(
-                        () -> { // a node that also leads
-                            restart.run();
-                            restartBroker(next);
-                        });
+            case 2 -> { // a node that also leads
+                jobs.onStopping();
+                gateway.stop(() -> {
+                    restart.run();
+                    restartBroker(next);
+                });
+            }
             case 3 -> {
                 stage.totals.count("gateways killed");
                 jobs.onCrash();

@@ -118,6 +118,11 @@ final class Jobs {
         steadyFromUs = world.nowUs() + RECOVERY_US;
     }
 
+    /** A gateway that stops flags what it has written. */
+    void onStopping() {
+        all.forEach(job -> job.mayBeFlagged = true);
+    }
+
     void onCrash() {
         onDisturbance();
         crashForgottenUs = steadyFromUs;

@@ -17,7 +17,7 @@ final class BareNames {
     }
 
     void resolve(DestinationName queue, Predicate<String> isTopicIfNew, Completion<DestinationName> completion) {
-        DestinationName cached = syntax == NameSyntax.ARTEMIS ? known.get(queue) : queue;
+        DestinationName cached = known.get(queue);
         if (cached != null) {
             completion.onDone(cached);
             return;
@@ -28,7 +28,7 @@ final class BareNames {
             completion.onDone(found ? topic : queue);
         });
         catalog.exists(queue, completion.after(isQueue -> {
-            if (isQueue || ForeignName.isPattern(queue, syntax)) {
+            if (isQueue || (syntax == NameSyntax.ARTEMIS && ForeignName.isPattern(queue, syntax))) {
                 isTopic.onDone(!isQueue);
             } else if (isPlain(queue) && isTopicIfNew.test(queue.name())) {
                 isTopic.onDone(true);

@@ -48,6 +48,17 @@ final class BrokerCatalog {
         repeating((engine, reply) -> AdminClient.execute(engine, AdminVerb.QUEUE_LIST, arguments, reply), completion);
     }
 
+    /** Whether the user may see a wildcard that matches a topic. */
+    void hasWildcardFor(String topic, Completion<Boolean> completion) {
+        Map<String, String> arguments = Map.of(AdminArgument.PATTERN.key(), TopicPattern.PREFIX + "*");
+        repeating(
+                (engine, reply) -> AdminClient.execute(engine, AdminVerb.TOPIC_LIST, arguments, reply),
+                completion.after(rows -> completion.onDone(rows.stream()
+                        .map(row -> new DestinationName(DestinationName.Kind.TOPIC, cell(row, AdminColumn.NAME)))
+                        .flatMap(name -> TopicPattern.of(name).stream())
+                        .anyMatch(pattern -> pattern.matches(topic)))));
+    }
+
     /** Fails if a topic is missing or the user has no right on it, which a listing cannot tell apart. */
     void requireTopic(DestinationName topic, Completion<List<Map<String, String>>> completion) {
         Map<String, String> arguments = Map.of(AdminArgument.NAME.key(), topic.name());

@@ -77,7 +77,7 @@ record ConsumerNames(BrokerCatalog catalog, LiteralNames literals, QualifiedName
             completion.onFailed(conflict(
                     spec,
                     "would lose its messages if " + name
-                            + " were taken literally; set the URL option routing=true, or unsubscribe first"));
+                            + " were taken literally; remove the URL option routing=false, or unsubscribe first"));
         } else if (interpreted && !createdInterpreted && !coversLiteral) {
             literals.isStored(name, isLiteral);
         } else {

@@ -63,6 +63,10 @@ public record ConsumerTarget(
                 settings);
     }
 
+    ConsumerTarget withSelector(String other) {
+        return new ConsumerTarget(name, subscription, other, exclusive, prefetch, streamOptions);
+    }
+
     ConsumerTarget on(DestinationName other) {
         return new ConsumerTarget(other, subscription, selector, exclusive, prefetch);
     }

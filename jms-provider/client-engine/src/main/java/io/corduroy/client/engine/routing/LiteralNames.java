@@ -6,23 +6,11 @@ import java.util.Optional;
 
 /** Decides which names are taken literally although they have the syntax of Classic or Artemis. */
 record LiteralNames(BrokerCatalog catalog, NameRules rules) {
-    private static final String LITERAL =
-            "is taken literally; set the URL option routing=true to interpret it as ActiveMQ Classic"
-                    + " or Artemis does, or routing=false to silence this warning";
     static final String STORED =
             "is taken literally because it is stored under this name; drain and delete it to have the name interpreted";
 
-    /** Whether a name is to be interpreted; warns if only the option is missing. */
     boolean interprets(DestinationName name) {
-        if (rules.silent() || !ForeignName.isForeign(name)) {
-            return false;
-        }
-        if (!rules.interprets()) {
-            NameProblems.warn(
-                    name,
-                    name.name().contains(StreamOptions.MARK) ? "is taken literally: " + StreamOptions.USAGE : LITERAL);
-        }
-        return rules.interprets();
+        return rules.interprets() && ForeignName.isForeign(name);
     }
 
     /** Whether a name is not interpreted, or stored as it is. */

@@ -9,22 +9,16 @@ import java.util.Map;
  * The options of a connection that affect its names.
  *
  * @param interprets whether names in the syntax of Classic or Artemis are interpreted
- * @param silent whether such names are taken literally without a warning
  * @param sharedLink whether the connection shares its engine with others
  * @param redelivery the destination settings that its consumers request
  * @param trusted false for a server's remote clients, whose names are validated and get less memory
  */
 public record NameRules(
-        boolean interprets,
-        boolean silent,
-        boolean sharedLink,
-        Map<String, String> redelivery,
-        boolean trusted,
-        NameSyntax syntax) {
+        boolean interprets, boolean sharedLink, Map<String, String> redelivery, boolean trusted, NameSyntax syntax) {
     private static final int MAX_MEMBERS = 100;
 
     static NameRules ofGateway(NameSyntax syntax) {
-        return new NameRules(true, false, false, Map.of(), false, syntax);
+        return new NameRules(true, false, Map.of(), false, syntax);
     }
 
     /** Adds to the refusal of a name the option that would make it literal, if this client has one. */

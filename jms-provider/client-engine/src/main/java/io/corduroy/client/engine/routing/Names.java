@@ -95,6 +95,11 @@ public final class Names {
         catalog.exists(name, completion);
     }
 
+    /** Whether the user may see a wildcard that matches a topic. */
+    public void hasWildcardFor(String topic, Completion<Boolean> completion) {
+        catalog.hasWildcardFor(topic, completion);
+    }
+
     /** Describes a queue that the user may see; empty if it does not exist. */
     public void describeQueue(DestinationName queue, Completion<Optional<Described>> completion) {
         ConsumerTarget target = new ConsumerTarget(queue, SubscriptionSpec.OF_QUEUE, "", false, 0);
@@ -194,13 +199,41 @@ public final class Names {
         Completion<T> advised = advising(requested.name(), completion);
         Completion<ConsumerTarget> resolved = advised.after(
                 target -> checkOrder(requested.name(), completion, () -> open(requested, target, opener, completion)));
-        checkSource(requested, advised, () -> consumers.forConsumer(requested, resolved));
+        checkSource(requested, advised, () -> consumers.forConsumer(requested, translating(resolved)));
     }
 
     /** Resolves a browser's destination and selector. */
     public void forBrowser(ConsumerTarget requested, Completion<ConsumerTarget> completion) {
         Completion<ConsumerTarget> advised = advising(requested.name(), completion);
-        checkSource(requested, advised, () -> consumers.forBrowser(requested, advised));
+        checkSource(requested, advised, () -> consumers.forBrowser(requested, translating(advised)));
+    }
+
+    /** Translates or refuses a {@link ForeignSelector}. A durable subscription that has it keeps it, and so its messages. */
+    private Completion<ConsumerTarget> translating(Completion<ConsumerTarget> completion) {
+        return completion.after(target -> {
+            String translated = ForeignSelector.translated(target.selector());
+            Optional<String> problem = ForeignSelector.problemOf(target.selector());
+            Completion<Boolean> isStored = completion.after(stored -> {
+                if (stored) {
+                    completion.onDone(target);
+                } else if (problem.isPresent()) {
+                    completion.onFailed(Failure.refused(ErrorCode.INVALID_SELECTOR, problem.get()));
+                } else {
+                    completion.onDone(target.withSelector(translated));
+                }
+            });
+            if (problem.isEmpty() && translated.equals(target.selector())) {
+                completion.onDone(target);
+            } else if (target.name().kind().isQueue()
+                    || !target.subscription().kind().isDurable()) {
+                isStored.onDone(false);
+            } else {
+                describeSubscription(
+                        target.subscription(),
+                        completion.after(found -> isStored.onDone(found.isPresent()
+                                && found.get().target().selector().equals(target.selector()))));
+            }
+        });
     }
 
     private void checkSource(ConsumerTarget requested, Completion<?> failed, Runnable next) {
@@ -257,7 +290,7 @@ public final class Names {
             }
             literals.isStored(requested.name(), completion.after(stored -> {
                 if (stored) {
-                    opener.accept(requested, completion);
+                    opener.accept(requested.withSelector(ForeignSelector.translated(requested.selector())), completion);
                 } else {
                     completion.onFailed(failure);
                 }

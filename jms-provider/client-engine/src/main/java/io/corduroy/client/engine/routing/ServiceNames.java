@@ -61,12 +61,12 @@ final class ServiceNames {
 
     /** Whether {@link #check} has anything to do. Called for every send. */
     boolean needsCheck(DestinationName name) {
-        return !rules.silent()
+        return rules.interprets()
                 && (name.name().contains("ActiveMQ.") || name.name().contains("activemq."))
                 && checked.get(name) == null;
     }
 
-    /** Refuses a service that is missing here, or warns if names are literal or the destination exists. */
+    /** Refuses a service that is missing here, or warns if the destination exists. */
     void check(DestinationName name, Completion<?> failed, Runnable next) {
         if (!needsCheck(name)) {
             next.run();
@@ -91,7 +91,7 @@ final class ServiceNames {
             advice.ifPresent(text -> NameProblems.warn(member, "is an ordinary destination: " + text));
             next.run();
         });
-        if (advice.isPresent() && rules.interprets()) {
+        if (advice.isPresent()) {
             catalog.exists(member, isOrdinary);
         } else {
             isOrdinary.onDone(true);
@@ -101,7 +101,7 @@ final class ServiceNames {
     /** Warns about a source that only a setting fills, because the client cannot see all settings. */
     void warnIfUnfilled(DestinationName name) {
         String deadLetters = rules.redelivery().get(DestinationSetting.DEAD_LETTER_QUEUE.key());
-        for (DestinationName member : rules.silent() ? List.<DestinationName>of() : membersOf(name)) {
+        for (DestinationName member : rules.interprets() ? membersOf(name) : List.<DestinationName>of()) {
             UNFILLED.stream()
                     .filter(service -> service.has(member) && !member.name().equals(deadLetters))
                     .forEach(service -> NameProblems.warn(member, service.advice()));
