@@ -69,8 +69,10 @@ class ForeignUrlsTest {
     void isReadAs(String theirs, String ours) {
         assertThat(ForeignUrls.toOurs(theirs)).contains(ours);
         assertThat(BrokerUrl.parse(theirs))
-                .isEqualTo(BrokerUrl.parse(ours + (ours.contains("?") ? "&" : "?") + "routing=true"
-                        + (ForeignUrls.mayBeClassic(theirs) ? "&strictPropertyNames=false" : "")));
+                .isEqualTo(BrokerUrl.parse(
+                        ForeignUrls.mayBeClassic(theirs)
+                                ? ours + (ours.contains("?") ? "&" : "?") + "strictPropertyNames=false"
+                                : ours));
         assertThat(new CorduroyConnectionFactory(theirs).getUrl()).isEqualTo(theirs);
     }
 

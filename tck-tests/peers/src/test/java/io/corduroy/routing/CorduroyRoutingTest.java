@@ -282,7 +282,7 @@ class CorduroyRoutingTest extends BrokerFixture implements ClassicCases, Artemis
         }
         try (RoutingClient plain = connectWith("?routing=false&clientID=changing")) {
             assertThatThrownBy(() -> plain.session.createDurableSubscriber(client.topic("$.>"), "wildcard"))
-                    .hasMessageContaining("routing=true");
+                    .hasMessageContaining("routing=false");
         }
         try (RoutingClient routed = connectWith("?routing=true&clientID=changing")) {
             client.expect(routed.session.createDurableSubscriber(client.topic("$.>"), "literal"), "$.>");

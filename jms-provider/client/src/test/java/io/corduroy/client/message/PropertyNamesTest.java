@@ -156,7 +156,7 @@ class PropertyNamesTest {
         List.of("_AMQ_LVQ_NAME", "tenant", "_AMQ_DUPL_ID", "_AMQ_LVQ_NAME", "_AMQ_GROUP_ID")
                 .forEach(properties::onSet);
 
-        assertThat(warned).map(text -> text.split(" ", -1)[1]).containsExactly("_AMQ_LVQ_NAME", "_AMQ_GROUP_ID");
+        assertThat(warned).map(text -> text.split(" ", -1)[1]).containsExactly("_AMQ_LVQ_NAME");
         for (int i = 0; i < 1_000; i++) {
             properties.onSet("_AMQ_" + i);
         }
