@@ -8,6 +8,7 @@ import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.InvalidArgumentException;
 import io.corduroy.protocol.KafkaTransactionName;
+import io.corduroy.protocol.MessageAddress;
 import io.corduroy.server.config.ValueType;
 import io.corduroy.server.text.Printable;
 import jakarta.jms.JMSException;
@@ -106,11 +107,11 @@ final class AdminCall implements Callable<Integer> {
         reportDelayed(connection, new AdminRequest(verb, arguments));
         return verb.isReadOnly() || "true".equals(arguments.get(AdminArgument.DRY_RUN.key()))
                 ? ExitCode.OK
-                : statusOf(rows);
+                : statusOf(new AdminRequest(verb, arguments), rows);
     }
 
     /** A script must not go on as if a change were complete, for example by deleting the source of a move. */
-    private int statusOf(List<Map<String, String>> rows) {
+    private int statusOf(AdminRequest request, List<Map<String, String>> rows) {
         for (Map<String, String> row : rows) {
             String detail = row.getOrDefault(AdminColumn.DETAIL.key(), "");
             if ("failed".equals(row.get(AdminColumn.CHANGE.key()))) {
@@ -123,6 +124,21 @@ final class AdminCall implements Callable<Integer> {
                                 + detail.substring(AdminColumn.STOPPED.length()));
             }
         }
+        request.text(AdminArgument.MESSAGES).ifPresent(addresses -> {
+            long named = Math.min(
+                    MessageAddress.parseAll(addresses).size(),
+                    request.count(AdminArgument.LIMIT).orElse(Long.MAX_VALUE));
+            long left = named
+                    - rows.stream()
+                            .mapToLong(row -> LoadSample.number(row, AdminColumn.AFFECTED))
+                            .sum();
+            if (left > 0) {
+                throw new CommandFailure(
+                        ExitCode.NOT_FOUND,
+                        left
+                                + " of the named messages were not taken: they are gone, in flight or excluded; see \"corduroy message peek\"");
+            }
+        });
         return ExitCode.OK;
     }
 

@@ -1,6 +1,7 @@
 package io.corduroy.cli;
 
 import io.corduroy.client.AdminConnection;
+import io.corduroy.client.message.BrowsedMessages;
 import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminVerb;
 import jakarta.jms.JMSException;
@@ -24,7 +25,7 @@ import picocli.CommandLine.Parameters;
         name = "peek",
         description =
                 "Browse messages without consuming them. The column deliveries is the JMSXDeliveryCount of the next"
-                        + " delivery, so it is 1 for a new message.",
+                        + " delivery, so it is 1 for a new message. The address names a message in --messages of purge, move, retry and deliver.",
         footer = {
             "  corduroy message peek orders",
             "  corduroy message peek DLQ --count 1 --output json",
@@ -32,6 +33,7 @@ import picocli.CommandLine.Parameters;
             "  corduroy message peek topic:news --retained"
         })
 final class MessagePeek extends Action.OnServer {
+    private static final String ADDRESS = "address";
 
     @Mixin
     private final OutputOption output = new OutputOption();
@@ -82,9 +84,10 @@ final class MessagePeek extends Action.OnServer {
         connection.start();
         List<Map<String, String>> rows = new ArrayList<>();
         try (Session session = connection.createSession(Session.AUTO_ACKNOWLEDGE)) {
-            Enumeration<?> messages = look(connection, session);
+            BrowsedMessages messages = (BrowsedMessages) look(connection, session);
             while (rows.size() < count && messages.hasMoreElements()) {
-                Message message = (Message) messages.nextElement();
+                String address = messages.nextAddress().toString();
+                Message message = messages.nextElement();
                 Map<String, String> row = new LinkedHashMap<>();
                 if (delayed) {
                     row.put(
@@ -92,11 +95,13 @@ final class MessagePeek extends Action.OnServer {
                             Instant.ofEpochMilli(message.getJMSDeliveryTime()).toString());
                 }
                 row.putAll(MessageRow.of(message, output.isJson()));
+                row.put(ADDRESS, address);
                 rows.add(row);
             }
         }
         List<String> columns = new ArrayList<>(delayed ? List.of("due") : List.of());
         columns.addAll(MessageRow.COLUMNS);
+        columns.add(columns.indexOf("body"), ADDRESS);
         output.print(columns, rows, spec);
         return ExitCode.OK;
     }

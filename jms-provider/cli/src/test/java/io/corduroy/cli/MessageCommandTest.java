@@ -49,7 +49,8 @@ class MessageCommandTest {
         assertThat(sent).isEqualTo(new CommandRun(0, "", ""));
         assertThat(peeked.out().lines().toList()).hasSize(3);
         assertThat(peeked.out().lines().toList().get(0)).matches("ID +TIMESTAMP +PRIORITY +PERSISTENT +.*BODY");
-        assertThat(peeked.out().lines().toList().get(1)).matches("ID:.* 4 +true .*leaf=green +hello");
+        assertThat(peeked.out().lines().toList().get(1))
+                .matches("ID:.* 4 +true .*leaf=green +0:4:0:[0-9a-f]{8} +hello");
         assertThat(first.out().lines().toList().get(0)).matches("# id=ID:\\S+ .*priority=4 .*properties=leaf=green");
         assertThat(first.out().lines().toList().get(1)).isEqualTo("hello");
         assertThat(rest.out()).isEqualToNormalizingNewlines("hello\nhello\n");

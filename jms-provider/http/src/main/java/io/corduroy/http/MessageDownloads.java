@@ -9,6 +9,7 @@ import io.corduroy.http.transport.BodyStream;
 import io.corduroy.http.transport.Response;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.MessageAddress;
 import io.corduroy.protocol.consumer.ConsumerOptions;
 import io.corduroy.protocol.message.BodyType;
 import io.corduroy.protocol.message.EncodedMessage;
@@ -29,8 +30,6 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** Streams the whole body of a browsed message. It is found by its address, so neither backlog nor size affects the memory needed. */
 final class MessageDownloads {
@@ -39,10 +38,6 @@ final class MessageDownloads {
             new Fields.Field("kind", "string", "queue (default) or topic."),
             new Fields.Field("id", "string", "From the message's row in a browse response."),
             new Fields.Field("address", "string", "From the same row."));
-    /** Ends the address of a delayed message. */
-    static final String DELAYED = ":delayed";
-
-    private static final Pattern ADDRESS = Pattern.compile("(\\d{1,3}):(\\d{1,2}:\\d{1,18})(" + DELAYED + ")?");
     private static final Set<BodyType> TYPES = Set.of(BodyType.TEXT, BodyType.BYTES, BodyType.OBJECT);
     private static final int PART_BYTES = 64 << 10;
     private static final long FIND_MS = 30_000;
@@ -59,30 +54,26 @@ final class MessageDownloads {
         this.slots = new Semaphore(threadCount);
     }
 
-    /** Where a message is: share, lane and sequence. */
-    static String addressOf(Delivery delivery) {
-        return delivery.streamPartition() + ":" + delivery.lane() + ":" + delivery.offset();
-    }
-
     Response start(Caller caller, Map<String, ?> body) {
         Fields fields = new Fields(body, FIELDS);
         DestinationName destination = fields.destination();
         new Commands(context.node().administration())
                 .authorize(caller, "message.download", user -> user.denial(Right.BROWSE, destination));
-        Matcher address = ADDRESS.matcher(fields.text("address").orElse(""));
         String id = fields.text("id").orElse("");
-        if (!address.matches() || id.isEmpty()) {
-            throw ApiException.invalid("\"id\" and \"address\" must be those of a row from message/browse");
-        }
+        MessageAddress address = fields.text("address")
+                .filter(any -> !id.isEmpty())
+                .flatMap(MessageAddress::parse)
+                .orElseThrow(() ->
+                        ApiException.invalid("\"id\" and \"address\" must be those of a row from message/browse"));
         ConsumerOptions options = ConsumerOptions.NONE
-                .withBrowsedPartition(Integer.parseInt(address.group(1)))
-                .withBrowsedMessage(address.group(2));
+                .withBrowsedPartition(address.share())
+                .withBrowsedMessage(address.lane() + ":" + address.sequence());
         BlockingClient client = context.clients().get();
         if (!slots.tryAcquire()) {
             throw new ApiException(ErrorCode.RESOURCE_EXHAUSTED, "too many downloads are running; try again later");
         }
         try {
-            boolean delayed = address.group(3) != null;
+            boolean delayed = address.delayed();
             Delivery delivery = find(
                     client,
                     new BrowseCursor.Query(destination, "", !delayed, delayed ? options.withBrowsesDelayed() : options),

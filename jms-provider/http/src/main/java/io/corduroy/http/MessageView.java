@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
 final class MessageView {
     static final List<Fields.Field> FIELDS = List.of(
             new Fields.Field("id", "string", "JMSMessageID."),
-            new Fields.Field("address", "string", "Where the message is, for message/download. Opaque."),
+            new Fields.Field(
+                    "address", "string", "Names this message, for message/download and the argument messages. Opaque."),
             new Fields.Field("timestamp", "string", "JMSTimestamp in ISO 8601."),
             new Fields.Field("expires", "string", "JMSExpiration in ISO 8601."),
             new Fields.Field("due", "string", "When a delayed message is due, in ISO 8601."),
@@ -73,7 +74,7 @@ final class MessageView {
                 "id",
                 idOf(delivery),
                 "address",
-                MessageDownloads.addressOf(delivery),
+                delivery.address(idOf(delivery), false).toString(),
                 "timestamp",
                 time(delivery.timestampMs()),
                 "expires",
@@ -130,7 +131,7 @@ final class MessageView {
 
     static void markDelayed(Map<String, Object> row, Delivery delivery) {
         row.put("due", time(delivery.deliveryTimeMs()));
-        row.put("address", MessageDownloads.addressOf(delivery) + MessageDownloads.DELAYED);
+        row.put("address", delivery.address(idOf(delivery), true).toString());
     }
 
     private static void addBody(Map<String, Object> row, EncodedMessage message, ByteBuffer stored, boolean partial)

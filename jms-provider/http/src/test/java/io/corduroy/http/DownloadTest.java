@@ -85,9 +85,10 @@ class DownloadTest {
         assertThat(download("again", old).statusCode()).isEqualTo(404);
         node.ok("message/send", "name", "again", "text", "new");
 
-        assertThat(newest("again")).containsEntry("address", old.get("address"));
+        String place = String.valueOf(old.get("address")).replaceAll("[0-9a-f]{8}$", "");
+        assertThat(String.valueOf(newest("again").get("address"))).startsWith(place);
         assertThat(download("again", old).statusCode()).isEqualTo(404);
-        Map.of("", 400, "0:99:0", 400, "9:4:0", 404, "0:4:999999999999999999", 404)
+        Map.of("", 400, "0:99:0:00000000", 400, "9:4:0:00000000", 404, "0:4:999999999999999999:00000000", 404)
                 .forEach((address, status) -> assertThat(
                                 node.post("message/download", "name", "again", "id", "x", "address", address)
                                         .status())

@@ -16,6 +16,10 @@ public enum AdminArgument {
     SHARED("shared", Type.FLAG, "A shared subscription, which allows several consumers."),
     NO_LOCAL("no-local", Type.FLAG, "Exclude messages sent with the same client ID."),
     SELECTOR("selector", Type.RESTRICTION, "Only messages that match this JMS selector."),
+    MESSAGES(
+            "messages",
+            Type.MESSAGES,
+            "Only these messages: their addresses, as shown by \"message peek\", separated by commas."),
     LIMIT("limit", Type.COUNT, "Maximum number of rows or messages."),
     FROM("from", Type.DESTINATION, "Source queue."),
     TO("to", Type.DESTINATION, "Target queue; messages are appended to it."),
@@ -113,6 +117,7 @@ public enum AdminArgument {
     private enum Type {
         POINT,
         MESSAGE_ID,
+        MESSAGES,
         TEXT,
         /** Text that no log or error message may show. */
         SECRET,
@@ -179,6 +184,12 @@ public enum AdminArgument {
             case POINT -> require(ReplayPoint.parse(value).isPresent(), value, ReplayPoint.FORMS);
             case MESSAGE_ID ->
                 require(MessageIdentity.isMessageId(value), value, "a JMSMessageID such as ID:5f3a91c0d2e4b687-12-340");
+            case MESSAGES ->
+                require(
+                        !MessageAddress.parseAll(value).isEmpty(),
+                        value,
+                        "1 to " + MessageAddress.MAX_PER_REQUEST
+                                + " addresses such as 0:4:339:5f3a91c0, separated by commas");
             case DESTINATION ->
                 require(
                         !value.isEmpty() && value.length() <= DestinationName.MAX_NAME_LENGTH,

@@ -195,7 +195,12 @@ public enum AdminVerb {
             "Remove messages from a queue.",
             changes(ONE_QUEUE, MANAGE, STEPS, CHARGED)
                     .requires(NAME)
-                    .accepts(SELECTOR, LIMIT, AdminArgument.DELAYED_ONLY, AdminArgument.AVAILABLE_ONLY)
+                    .accepts(
+                            SELECTOR,
+                            AdminArgument.MESSAGES,
+                            LIMIT,
+                            AdminArgument.DELAYED_ONLY,
+                            AdminArgument.AVAILABLE_ONLY)
                     .returns(Columns.AFFECTED_COUNT)),
     /** Moves messages that are not in flight, oldest first, to another queue, as far as its limits allow. One row. */
     MESSAGE_MOVE(
@@ -203,7 +208,7 @@ public enum AdminVerb {
             "Move messages from one queue to another.",
             changes(ONE_QUEUE, MANAGE_AND_FILL, STEPS, CHARGED)
                     .requires(FROM, TO)
-                    .accepts(SELECTOR, LIMIT, AdminArgument.DELAYED_ONLY)
+                    .accepts(SELECTOR, AdminArgument.MESSAGES, LIMIT, AdminArgument.DELAYED_ONLY)
                     .returns(Columns.MESSAGE_MOVE)),
 
     /**
@@ -446,7 +451,7 @@ public enum AdminVerb {
             "Move dead letters back to their original queues.",
             changes(ONE_QUEUE, MANAGE_AND_FILL, STEPS, CHARGED)
                     .requires(NAME)
-                    .accepts(SELECTOR, LIMIT, DRY_RUN, ONLY_TO)
+                    .accepts(SELECTOR, AdminArgument.MESSAGES, LIMIT, DRY_RUN, ONLY_TO)
                     .returns(Columns.MESSAGE_RETRY)),
     /** A row per stream partition. */
     STREAM_OFFSETS(
@@ -642,7 +647,7 @@ public enum AdminVerb {
             "Deliver a queue's delayed messages now.",
             changes(ONE_QUEUE, MANAGE, STEPS, CHARGED)
                     .requires(NAME)
-                    .accepts(SELECTOR, LIMIT)
+                    .accepts(SELECTOR, AdminArgument.MESSAGES, LIMIT)
                     .returns(Columns.AFFECTED_COUNT)),
 
     /** A row per setting that differs from the configuration. Each destination changes atomically; it can be repeated. */

@@ -37,6 +37,7 @@ final class DelayedRemoval implements IncrementalTasks.SteppedTask, Dispatcher.R
     private final Order order;
     private final Subscription subscription;
     private final @Nullable Selector selector;
+    private final @Nullable ChosenMessages chosen;
     private final long limit;
     private final SelectorProgress evaluation = new SelectorProgress();
     private final List<DelayedChange.Entry> slice = new ArrayList<>();
@@ -69,6 +70,7 @@ final class DelayedRemoval implements IncrementalTasks.SteppedTask, Dispatcher.R
         this.order = order;
         this.subscription = order.queue.subscriptions().get(0);
         this.selector = call.selector();
+        this.chosen = ChosenMessages.of(call, order.queue, true);
         this.limit = call.limit();
         this.scan = state.delayed().scan(order.queue, order.ends);
         this.sliceStart = scan.copy();
@@ -122,10 +124,14 @@ final class DelayedRemoval implements IncrementalTasks.SteppedTask, Dispatcher.R
 
     /** Adds a message to the slice if it matches; false if its bytes have to be read first. */
     private boolean look(DelayedScan.Found found) {
+        if (chosen != null && chosen.next(found.lane(), found.number()) != found.number()) {
+            scan.pass(found);
+            return true;
+        }
         Verdict verdict = Verdict.MATCH;
         long bytes = 0;
         boolean mayBeLater = !found.entry().isRedelivery() && order.ends.position() != Long.MAX_VALUE;
-        if (selector != null || mayBeLater || (room != null && room.needsLength())) {
+        if (selector != null || chosen != null || mayBeLater || (room != null && room.needsLength())) {
             RecordBatch batch = parts.port().cached(found.lane(), found.position());
             if (batch == null) {
                 parts.dispatcher().awaitRead(this, found.lane(), found.position(), false);
@@ -141,9 +147,11 @@ final class DelayedRemoval implements IncrementalTasks.SteppedTask, Dispatcher.R
             Origin origin = state.delayed().originOf(order.queue, found, message);
             bytes = room == null ? bytes : room.atTarget(bytes, order.queue.name(), origin);
             SelectorView view = new SelectorView().of(message, state.logId()).movedFrom(origin);
-            verdict = selector == null
-                    ? Verdict.MATCH
-                    : evaluation.test(selector, found.lane(), found.number(), view, chores.budget);
+            if (chosen != null && !chosen.includes(found.lane(), found.number(), view)) {
+                verdict = Verdict.NO_MATCH;
+            } else if (selector != null) {
+                verdict = evaluation.test(selector, found.lane(), found.number(), view, chores.budget);
+            }
         }
         if (verdict != Verdict.UNDECIDED) {
             scan.pass(found);

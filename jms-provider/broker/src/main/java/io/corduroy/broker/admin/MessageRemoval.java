@@ -46,6 +46,7 @@ final class MessageRemoval implements IncrementalTasks.SteppedTask, Dispatcher.R
     private @Nullable Predicate<Origin> origins;
     private @Nullable BiConsumer<long[], Long> counted;
     private @Nullable MoveRoom room;
+    private @Nullable ChosenMessages chosen;
     private boolean includesWithheld;
     private long left;
     private long removed;
@@ -91,6 +92,12 @@ final class MessageRemoval implements IncrementalTasks.SteppedTask, Dispatcher.R
     /** Takes only messages whose origin passes a test, which sees each message that matches the selector once. */
     MessageRemoval restrictTo(Predicate<Origin> test) {
         origins = test;
+        return this;
+    }
+
+    /** Takes only the given messages; null for all. */
+    MessageRemoval among(@Nullable ChosenMessages given) {
+        chosen = given;
         return this;
     }
 
@@ -175,7 +182,7 @@ final class MessageRemoval implements IncrementalTasks.SteppedTask, Dispatcher.R
                 return oldest;
             }
             LaneProgress progress = subscription.isDeleted() ? null : subscription.lane(lane);
-            long sequence = progress == null || next[lane] >= ends[lane] ? -1 : nextOf(progress, next[lane]);
+            long sequence = progress == null || next[lane] >= ends[lane] ? -1 : nextChosen(lane, progress);
             if (progress == null || sequence < 0 || sequence >= ends[lane]) {
                 next[lane] = ends[lane];
                 continue;
@@ -188,6 +195,18 @@ final class MessageRemoval implements IncrementalTasks.SteppedTask, Dispatcher.R
             }
         }
         return oldest;
+    }
+
+    private long nextChosen(int lane, LaneProgress progress) {
+        long sequence = nextOf(progress, next[lane]);
+        while (chosen != null && sequence >= 0) {
+            long wanted = chosen.next(lane, sequence);
+            if (wanted == sequence) {
+                break;
+            }
+            sequence = wanted < 0 || wanted >= ends[lane] ? -1 : nextOf(progress, wanted);
+        }
+        return sequence;
     }
 
     private long nextOf(LaneProgress progress, long from) {
@@ -203,7 +222,7 @@ final class MessageRemoval implements IncrementalTasks.SteppedTask, Dispatcher.R
         long sequence = next[lane];
         Verdict verdict = Verdict.MATCH;
         long bytes = 0;
-        if (selector != null || origins != null || (room != null && room.needsLength())) {
+        if (selector != null || origins != null || chosen != null || (room != null && room.needsLength())) {
             long position = progress.lane().positionOf(sequence);
             RecordBatch batch = port.cached(lane, position);
             if (batch == null) {
@@ -246,6 +265,9 @@ final class MessageRemoval implements IncrementalTasks.SteppedTask, Dispatcher.R
     private Verdict test(int lane, LaneProgress progress, long sequence, MessageRecord message) {
         Origin origin = port.origin(subscription.destination(), progress.lane(), sequence, message);
         SelectorView view = new SelectorView().of(message, port.logId()).movedFrom(origin);
+        if (chosen != null && !chosen.includes(lane, sequence, view)) {
+            return Verdict.NO_MATCH;
+        }
         Verdict verdict = evaluation.test(selector, lane, sequence, view, chores.budget);
         if (verdict != Verdict.MATCH || origins == null) {
             return verdict;

@@ -1,6 +1,7 @@
 package io.corduroy.client.engine;
 
 import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.MessageAddress;
 import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.message.EncodedMessage;
@@ -142,6 +143,17 @@ public record Delivery(
     /** The offset in the stream partition. */
     public long offset() {
         return ShareSequence.inLane(sequence);
+    }
+
+    /**
+     * Names it in administrative requests.
+     *
+     * @param messageId its JMSMessageID
+     * @param delayed whether a browser of delayed messages got it
+     */
+    public MessageAddress address(String messageId, boolean delayed) {
+        return new MessageAddress(
+                streamPartition(), lane, offset(), MessageAddress.checkOf(partition, messageId), delayed);
     }
 
     /** JMSPriority. */

@@ -12,7 +12,9 @@ import io.corduroy.client.error.RuntimeExceptions;
 import io.corduroy.client.large.BodyDownload;
 import io.corduroy.client.link.BrokerWait;
 import io.corduroy.client.link.ConnectionCore;
+import io.corduroy.client.message.BrowsedMessages;
 import io.corduroy.client.receive.ConsumerQueue;
+import io.corduroy.protocol.MessageAddress;
 import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.consumer.ConsumerOptions;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer.Mode;
@@ -121,11 +123,12 @@ final class CorduroyBrowser implements QueueBrowser {
 
     /** One pass over the queue. */
     @SuppressWarnings("JdkObsolete") // the interface asks for an Enumeration
-    private final class BrowseEnumeration implements Enumeration<Message> {
+    private final class BrowseEnumeration implements BrowsedMessages {
         private final Object lock = new Object();
         private final ConsumerQueue arrived = new ConsumerQueue(lock);
         private final int id = session.connection.nextConsumerId();
         private Optional<Message> next = Optional.empty();
+        private Optional<Delivery> delivery = Optional.empty();
         private boolean ended;
 
         BrowseEnumeration() throws JMSException {
@@ -145,7 +148,7 @@ final class CorduroyBrowser implements QueueBrowser {
         @Override
         public boolean hasMoreElements() {
             while (next.isEmpty() && !ended) {
-                Optional<Delivery> delivery = RuntimeExceptions.get(this::await);
+                delivery = RuntimeExceptions.get(this::await);
                 if (delivery.isPresent()) {
                     core.post(engine -> engine.taken(id, 1));
                     next = RuntimeExceptions.get(() -> messageOf(delivery.get()));
@@ -192,13 +195,24 @@ final class CorduroyBrowser implements QueueBrowser {
         }
 
         @Override
+        public MessageAddress nextAddress() {
+            String messageId = RuntimeExceptions.get(() -> String.valueOf(peek().getJMSMessageID()));
+            return delivery.orElseThrow().address(messageId, shown.browsesDelayed());
+        }
+
+        @Override
         public Message nextElement() {
+            Message message = peek();
+            next = Optional.empty();
+            delivery = Optional.empty();
+            return message;
+        }
+
+        private Message peek() {
             if (!hasMoreElements()) {
                 throw new NoSuchElementException("the browser has no more messages");
             }
-            Message message = next.orElseThrow();
-            next = Optional.empty();
-            return message;
+            return next.orElseThrow();
         }
 
         void end() {

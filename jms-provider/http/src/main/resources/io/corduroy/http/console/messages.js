@@ -16,44 +16,50 @@ const HEADERS = ['id', 'timestamp', 'due', 'expires', 'priority', 'persistent', 
 export const sendButton = (kind, name) => action('Send', 'message/send',
   {subject: `to ${name}`, style: 'primary', fixed: {kind, name}, main: ['text', 'properties'], done: ({id}) => `Sent ${id}.`});
 
+function missed(rows, {messages}) {
+  const count = (messages?.split(',').length ?? 0) - sum(rows, 'affected') - sum(rows, 'skipped');
+  return count > 0 ? ` Gone or in flight by now: ${counted(count, 'message')}.` : '';
+}
+
 function retryReport({rows}, body) {
   const retried = counted(sum(rows, 'affected'), 'message');
-  if (!body['dry-run'] && sum(rows, 'skipped') === 0) return `Retried ${retried}.`;
+  if (!body['dry-run'] && sum(rows, 'skipped') === 0) return `Retried ${retried}.${missed(rows, body)}`;
   const targets = grid('Targets', [text('target'), amount('affected', 'Messages'), amount('skipped'), text('detail')], ['target']);
   targets.show(rows);
   return h('div', {}, h('h3', {}, `${body['dry-run'] ? 'Would retry' : 'Retried'} ${retried}.`), targets.element);
 }
 
-const affected = past => ({rows, 'delayed-left': left}) =>
-  `${past} ${counted(sum(rows, 'affected'), 'message')}.${left ? ` The queue still has ${counted(left, 'delayed message')}.` : ''}`
+const affected = past => ({rows, 'delayed-left': left}, body) =>
+  `${past} ${counted(sum(rows, 'affected'), 'message')}.${missed(rows, body)}`
+  + (left ? ` The queue still has ${counted(left, 'delayed message')}.` : '')
   + (sum(rows, 'skipped') > 0 ? ` ${counted(sum(rows, 'skipped'), 'message')} did not fit; ${rows[0].detail}.` : '');
 
-/** The arguments that select exactly these messages. */
-const byIds = ids => ({selector: `JMSMessageID IN (${ids.map(id => `'${id.replaceAll("'", "''")}'`).join(', ')})`, limit: ids.length});
+/** The argument that names exactly these messages. Copies of a message share its ID. */
+const only = addresses => ({messages: addresses.join()});
 
 /** Buttons for the available or the delayed messages. `scope` returns which of them are meant at the time of the click. */
 function removalButtons(name, delayed, scope, subject) {
   const removal = (verb, operation, source, options) => button(verb, () => {
     const {what, fixed, suggested} = scope();
-    const omit = fixed || delayed ? ['delayed', 'available-only'] : [];
+    const omit = ['messages', ...fixed ? ['selector', 'limit'] : [], ...fixed || delayed ? ['delayed', 'available-only'] : []];
     closeDialogs();
     ask(`message/${operation}`,
       {title: `${label(operation)} ${what} from ${name}`, verb, fixed: {...source, ...fixed}, suggested, omit, ...options});
   }, {subject});
-  const only = delayed && {delayed};
+  const among = delayed && {delayed};
   return [
-    removal('Move', 'move', {from: name, ...only}, {done: affected('Moved')}),
+    removal('Move', 'move', {from: name, ...among}, {done: affected('Moved')}),
     delayed
       ? removal('Deliver now', 'deliver', {name}, {done: affected('Delivered')})
       : removal('Retry', 'retry', {name}, {done: retryReport}),
-    removal('Purge', 'purge', {name, ...only}, {done: affected('Purged'), confirm: 'I understand that purged messages cannot be recovered.'}),
+    removal('Purge', 'purge', {name, ...among}, {done: affected('Purged'), confirm: 'I understand that purged messages cannot be recovered.'}),
   ];
 }
 
 function inspect(kind, name, message) {
   const facts = pairs => h('dl', {class: 'facts'}, pairs.map(([key, value]) => [h('dt', {}, key), h('dd', {}, value)]));
   const properties = (message.properties ?? []).map(each => [each.name, [each.value, ' ', h('small', {}, each.type)]]);
-  const onlyThis = () => ({what: 'this message', fixed: byIds([message.id])});
+  const onlyThis = () => ({what: 'this message', fixed: only([message.address])});
   openDialog('Message',
     h('div', {class: 'bar'}, button('Close', closeDialogs), link('trace', {id: message.id}, 'Trace'),
       kind === 'queue' && removalButtons(name, 'due' in message, onlyThis)),
@@ -77,7 +83,7 @@ export function messageBrowser(kind, name, isStream) {
   const delayed = h('input', {type: 'checkbox', name: 'show-delayed', change: restart});
   const buttons = h('span', {class: 'bar'});
   const selected = selection(() => rows.element, () => removalButtons(name, delayed.checked,
-    () => ({what: counted(selected.ids().length, 'message'), fixed: byIds(selected.ids())}), 'selected'));
+    () => ({what: counted(selected.addresses().length, 'message'), fixed: only(selected.addresses())}), 'selected'));
   const rows = grid('Messages', [
     ...kind === 'queue' ? [selected.column] : [],
     ...isStream ? [amount('stream-partition', 'Partition'), offset('offset')] : [],
@@ -86,7 +92,7 @@ export function messageBrowser(kind, name, isStream) {
     {title: 'Body', cell: excerpt}, isStream ? text('group', 'Key') : text('origin', 'Moved from'),
     amount('priority'), amount('body-bytes', 'Size', bytes),
     actions(row => button('Inspect', () => inspect(kind, name, row), {subject: row.id})),
-  ], ['id', 'deliveries']);
+  ], ['address', 'id', 'deliveries']);
   let pass;
   const pages = pager(by => {
     if (part.loading) return;

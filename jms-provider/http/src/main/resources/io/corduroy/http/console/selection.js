@@ -7,7 +7,7 @@ const MAX_SELECTED = 100;
 
 /** `table` returns the element that contains the column. `buttons` returns the actions for the ticked messages. */
 export function selection(table, buttons) {
-  const ticked = new Map();
+  const ticked = new Set();
   const bar = h('div', {class: 'bar', hidden: true});
   const boxes = () => [...table().querySelectorAll('tbody input')];
   const all = h('input', {type: 'checkbox', 'aria-label': 'Select this page', change: () => tick(boxes(), all.checked)});
@@ -15,7 +15,7 @@ export function selection(table, buttons) {
   function tick(some, checked) {
     for (const box of some) {
       if (!checked) ticked.delete(box.value);
-      else if (ticked.size < MAX_SELECTED) ticked.set(box.value, box.dataset.id);
+      else if (ticked.size < MAX_SELECTED) ticked.add(box.value);
       else notify(`You can select ${MAX_SELECTED} messages at most. For more, use a selector.`);
     }
     show();
@@ -29,11 +29,11 @@ export function selection(table, buttons) {
   }
 
   const cell = ({id, address}) => h('input',
-    {type: 'checkbox', value: address, 'data-id': id, 'aria-label': `Select ${id}`, change: ({target}) => tick([target], target.checked)});
+    {type: 'checkbox', value: address, 'aria-label': `Select ${id}`, change: ({target}) => tick([target], target.checked)});
   return {
     bar,
     column: {title: all, align: 'tick', cell},
-    ids: () => [...ticked.values()],
+    addresses: () => [...ticked],
     show,
     clear() {
       ticked.clear();

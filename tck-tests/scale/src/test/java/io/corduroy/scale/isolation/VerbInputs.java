@@ -73,6 +73,7 @@ import io.corduroy.harness.Await;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSetting;
+import io.corduroy.protocol.MessageAddress;
 import jakarta.jms.Connection;
 import jakarta.jms.Destination;
 import jakarta.jms.JMSContext;
@@ -93,6 +94,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
@@ -383,6 +385,11 @@ final class VerbInputs implements Catalogue {
                         "scanned",
                         "selector",
                         "''" + " + 3e-308".repeat(16) + " LIKE '%x_x%'"))
+                .isPositive();
+        String addresses = IntStream.range(0, MessageAddress.MAX_PER_REQUEST)
+                .mapToObj(sequence -> new MessageAddress(0, 4, sequence, 0, false).toString())
+                .collect(Collectors.joining(","));
+        assertThat(calls.flood(CALLERS, MESSAGE_PURGE, "name", "scanned", "messages", addresses))
                 .isPositive();
         assertThat(calls.flood(CALLERS, MESSAGE_TRACE, "id", id)).isPositive();
         assertThat(calls.flood(CALLERS, QUEUE_STAT, "name", "scanned")).isPositive();
