@@ -6,16 +6,41 @@ let description;
 /** The user, the node ID and whether the node is part of a cluster. */
 export const session = {};
 
+const pending = new Set();
+
+/** How long the oldest open request has waited for its response. */
+export const longestWaitMs = () => Math.max(0, ...[...pending].map(({startMs}) => performance.now() - startMs));
+
+/** A request is never given up, because the server may still carry it out. The page shows that it waits. */
 async function request(path, options, asBlob) {
-  const response = await fetch(`api/v1/${path}`, options).catch(() => {
+  const wait = {startMs: performance.now()};
+  pending.add(wait);
+  try {
+    const response = await respond(path, options);
+    if (response.ok && asBlob) pending.delete(wait); // a download takes as long as its size needs
+    return await read(response, path, options, asBlob);
+  } finally {
+    pending.delete(wait);
+    dispatchEvent(new Event('request-ended'));
+  }
+}
+
+function respond(path, options) {
+  return fetch(`api/v1/${path}`, options).catch(() => {
     throw new Error('The server is unreachable.');
   });
+}
+
+async function read(response, path, options, asBlob) {
   if (response.ok && asBlob) {
     return response.blob().catch(() => {
       throw new Error('The download was interrupted. The message may have been consumed.');
     });
   }
-  const result = await response.json().catch(() => ({message: `${response.status} ${response.statusText}`}));
+  const result = await response.json().catch(() => {
+    if (response.ok) throw new Error('The response was interrupted.');
+    return {message: `${response.status} ${response.statusText}`};
+  });
   if (response.ok && options) dispatchEvent(new CustomEvent('staleness', {detail: result.stale}));
   if (response.ok) return result;
   if (response.status === 401 && !path.startsWith('session/')) dispatchEvent(new Event('session-ended'));

@@ -10,6 +10,7 @@ import {group, groups} from './groups.js';
 import {forgetSamples} from './history.js';
 import {nodes} from './nodes.js';
 import {overview} from './overview.js';
+import {watchSilence} from './silence.js';
 import {trace} from './trace.js';
 
 const PAGES = new Map(Object.entries(
@@ -100,6 +101,7 @@ addEventListener('session-ended', () => signedIn && showSignIn('Your session has
 find('#skip').addEventListener('click', () => find('h1').focus());
 find('#sign-out').addEventListener('click', signOut);
 
+watchSilence();
 enter().catch(failure => {
   if (failure.status === 401) showSignIn();
   else show('Unavailable', heading('The console is unavailable'), h('p', {class: 'error'}, failure.message));
