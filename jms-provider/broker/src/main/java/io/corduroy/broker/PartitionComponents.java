@@ -171,7 +171,13 @@ final class PartitionComponents {
         Quotas quotas = new Quotas(placement, state, journal, depths, selectors::unsweptCount);
         sends = new Sends(context, deletions, placement, quotas, transactions, clients, limits.memory);
         virtualTopics = new VirtualTopics(state, journal, outboxes, depths, selectors::sweptBelow);
-        Expiry expiry = new Expiry(state, journal, dispatcher, removals, selectors);
+        Expiry expiry = new Expiry(
+                state,
+                journal,
+                dispatcher,
+                removals,
+                selectors,
+                () -> context.shell().servingSinceMs() != Long.MAX_VALUE);
         port.use(expiry);
         deliveries = new Deliveries(state, journal, dispatcher, transactions, redelivery, clients);
         EarlyDiscards earlyDiscards = new EarlyDiscards(partition, state);

@@ -1,6 +1,7 @@
 package io.corduroy.broker;
 
 import io.corduroy.broker.admin.OldestMessages;
+import io.corduroy.broker.admin.RuleStanding;
 import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.command.DeferredCommands;
 import io.corduroy.broker.connection.AttachedClients;
@@ -188,9 +189,14 @@ public final class PartitionEngine {
         journal.whenApplied(() -> {
             turns.start();
             clients.onEpochStarted(earlier);
-            parts.rules.warnOfDifferences(parts.tasks);
+            parts.rules.compareAll(parts.tasks);
         });
         parts.awaited.onEpochStarting();
+    }
+
+    /** How this partition's destinations compare with the configuration. */
+    public RuleStanding ruleStanding() {
+        return isLeading() ? parts.rules.standing() : RuleStanding.UNKNOWN;
     }
 
     /** Whether a transfer now would flag unseen messages, because clients have not yet resumed after the previous one. */

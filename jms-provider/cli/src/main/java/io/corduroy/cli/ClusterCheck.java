@@ -27,7 +27,7 @@ final class ClusterCheck {
         command.addOption(
                 flag(
                         OPTION,
-                        "Exit with status 1 if a node has a problem other than peer-port-open or state-repaired, or a partition is offline, under-replicated or would not survive the loss of a zone."));
+                        "Exit with status 1 if a node has a problem other than peer-port-open, state-repaired or rules-not-applied, or a partition is offline, under-replicated or would not survive the loss of a zone."));
         command.addOption(flag(IGNORE_ZONES, "With --check: accept partitions that depend on one zone."));
         command.addOption(OptionSpec.builder(IGNORE)
                 .type(String.class)
@@ -100,6 +100,8 @@ final class ClusterCheck {
                 .filter(row -> !cell(row, AdminColumn.PROBLEM).equals(ProblemKind.PEER_PORT_OPEN.key()))
                 // Neither must a repair, which a rolling upgrade brings about and completes.
                 .filter(row -> !cell(row, AdminColumn.PROBLEM).equals(ProblemKind.STATE_REPAIRED.key()))
+                // Nor must new rules, which wait for the end of the rolling restart that brings them.
+                .filter(row -> !cell(row, AdminColumn.PROBLEM).equals(ProblemKind.RULES_NOT_APPLIED.key()))
                 .map(row -> "node " + cell(row, AdminColumn.NODE) + ", " + cell(row, AdminColumn.PROBLEM) + ": "
                         + cell(row, AdminColumn.DETAIL) + ". " + cell(row, AdminColumn.REMEDY))
                 .toList();

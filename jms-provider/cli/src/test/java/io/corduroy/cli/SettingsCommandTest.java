@@ -116,20 +116,19 @@ class SettingsCommandTest {
     }
 
     @Test
-    void changedRulesReachExistingDestinationsOnCommand() throws Exception {
+    void changedRulesThatCanDeleteReachExistingDestinationsOnCommand() throws Exception {
         start("rules:", "  - match: 'queue:orders.*'", "    max-deliveries: 3", "    retention-time: 1d");
         must("message send orders.eu --text x");
         must("queue create orders.us --max-deliveries 4 --partitions 2");
         start("rules:", "  - match: 'queue:orders.*'", "    max-deliveries: 5");
-        assertThat(queue("orders.eu").get("sources")).contains("max-deliveries=earlier configuration");
+        assertThat(queue("orders.eu").get("sources")).contains("retention-time=earlier configuration");
 
         String plan = must("destination apply-rules --dry-run");
         assertThat(plan.lines().map(line -> line.replaceAll(" +", " ").strip()))
                 .contains(
-                        "orders.eu queue max-deliveries 3 5 earlier configuration would-change",
                         "orders.eu queue retention-time 1d none earlier configuration would-change can delete messages",
                         "orders.us queue max-deliveries 4 5 command kept to follow the configuration, alter it with --unset max-deliveries");
-        assertThat(queue("orders.eu")).containsEntry("max-deliveries", "3");
+        assertThat(queue("orders.eu")).containsEntry("max-deliveries", "5").containsEntry("retention-time", "1d");
         must("destination apply-rules");
 
         assertThat(queue("orders.eu"))

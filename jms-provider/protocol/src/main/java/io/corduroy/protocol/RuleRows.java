@@ -7,6 +7,9 @@ import java.util.stream.Stream;
 
 /** How a partition tells the administration service which settings of a destination differ from the configuration. Internal. */
 public final class RuleRows {
+    /** The source of a value that a configuration gave, and that the present one would change. */
+    public static final String FOLLOWS_RULES = "earlier configuration";
+
     private static final String STORED = ".stored";
     private static final String SOURCE = ".source";
     private static final String DELETES = ".deletes";
@@ -21,7 +24,12 @@ public final class RuleRows {
      * @param couldDelete whether the change can delete stored messages
      */
     public record Difference(
-            DestinationSetting setting, String stored, String configured, String source, boolean couldDelete) {}
+            DestinationSetting setting, String stored, String configured, String source, boolean couldDelete) {
+        /** Whether the server applies it without a command. */
+        public boolean isHarmless() {
+            return source.equals(FOLLOWS_RULES) && !couldDelete;
+        }
+    }
 
     private RuleRows() {}
 

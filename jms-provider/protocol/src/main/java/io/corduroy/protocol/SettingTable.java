@@ -115,6 +115,8 @@ public final class SettingTable {
         boolean drops = after.overflow() == OverflowPolicy.DROP_OLDEST;
         // A change to drop-oldest counts for the policy, and not for the limits.
         boolean keepsDropping = drops && before.overflow() == OverflowPolicy.DROP_OLDEST;
+        boolean dropsNonPersistent =
+                DestinationSetting.DEAD_LETTER_NON_PERSISTENT.textIn(after).equals("false");
         return switch (changed) {
             case RETENTION_TIME, RETENTION_SIZE -> retainsLess(before, after);
             case COMPACT -> before.compaction().policy() != Compaction.Policy.WITH_RETENTION;
@@ -133,16 +135,19 @@ public final class SettingTable {
             case MAX_BYTES -> keepsDropping && isLower(after.maxBytes(), before.maxBytes());
             case SUBSCRIPTION_LIMITS ->
                 SubscriptionLimits.parse(after.subscriptionLimits())
-                        .orElseThrow()
-                        .uses(OverflowPolicy.DROP_OLDEST);
-            case MAX_DELIVERIES,
-                    REDELIVERY_DELAY,
+                                .orElseThrow()
+                                .uses(OverflowPolicy.DROP_OLDEST)
+                        || keepsDropping; // a subscription may lose the entry that exempts it
+            case EXPIRY_QUEUE -> after.expiryQueue().isEmpty();
+            case DEAD_LETTER_QUEUE -> after.deadLetterQueue().isEmpty();
+            case DEAD_LETTER_NON_PERSISTENT -> dropsNonPersistent;
+            case MAX_DELIVERIES ->
+                isLower(after.maxDeliveries(), before.maxDeliveries())
+                        && (after.deadLetterQueue().isEmpty() || dropsNonPersistent);
+            case REDELIVERY_DELAY,
                     REDELIVERY_BACKOFF,
                     REDELIVERY_MAX_DELAY,
                     REDELIVERY_BLOCKING,
-                    DEAD_LETTER_QUEUE,
-                    EXPIRY_QUEUE,
-                    DEAD_LETTER_NON_PERSISTENT,
                     EXCLUSIVE,
                     DURABILITY,
                     DUPLICATE_IDS,

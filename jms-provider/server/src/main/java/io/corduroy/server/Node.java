@@ -13,6 +13,7 @@ import io.corduroy.server.admin.GroupLagSampler;
 import io.corduroy.server.admin.InternalClients;
 import io.corduroy.server.admin.NodeResources;
 import io.corduroy.server.admin.PolicySource;
+import io.corduroy.server.admin.RuleUpdates;
 import io.corduroy.server.admin.StartupImport;
 import io.corduroy.server.cluster.ClusterHealth;
 import io.corduroy.server.cluster.DirectoryMark;
@@ -93,6 +94,7 @@ public final class Node implements AutoCloseable {
     private final InternalClients internalClients;
     private final GroupLagSampler groupLags;
     private final AdminService administration;
+    private final RuleUpdates rules;
     private final ClusterLogins logins;
     private final ProtocolCodec codec;
     private final InVmTransport<Frame> inVm;
@@ -175,7 +177,18 @@ public final class Node implements AutoCloseable {
         this.administration =
                 new AdminService(context.cluster(), internalClients, policies, logins, authenticator.directory());
         administration.refuseAnonymousWhile(guard::objection);
-        health.atEachPoll(() -> guard.review(acceptor, logins, this::lacksReplica));
+        this.rules = new RuleUpdates(
+                host.node(),
+                config.rulesDigest(),
+                partitions,
+                internalClients,
+                administration.nodeQueries(),
+                () -> host.neighbours().fence().rejection().isPresent());
+        health.watch(rules);
+        health.atEachPoll(() -> {
+            guard.review(acceptor, logins, this::lacksReplica);
+            rules.poll();
+        });
     }
 
     /**
@@ -326,6 +339,9 @@ public final class Node implements AutoCloseable {
         host.neighbours().forwardWith(internalClients);
         mode.open(resources);
         FenceMarker.enforce(host, resources);
+        if (config.isStandalone()) {
+            rules.applyNow();
+        }
         resources.own("the health reports", health).start();
         if (definitions.isPresent()) {
             definitions.get().apply(administration);

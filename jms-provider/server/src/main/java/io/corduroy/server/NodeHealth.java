@@ -2,6 +2,7 @@ package io.corduroy.server;
 
 import io.corduroy.log.storage.DiskFullException;
 import io.corduroy.metadata.DiskCondition;
+import io.corduroy.server.admin.RuleUpdates;
 import io.corduroy.server.cluster.PeerSecurity;
 import io.corduroy.server.disk.DiskWatch;
 import io.corduroy.server.health.FileCondition;
@@ -53,6 +54,7 @@ final class NodeHealth implements AutoCloseable {
     private volatile FreeSpace space = FreeSpace.NONE;
     private volatile FileCondition files = FileCondition.UNKNOWN;
     private volatile Supplier<Map<String, Validity>> certificates = Map::of;
+    private volatile Supplier<Optional<Problem>> rules = Optional::empty;
     private volatile Runnable review = () -> {};
 
     NodeHealth(
@@ -86,6 +88,10 @@ final class NodeHealth implements AutoCloseable {
 
     void watch(NodeCertificates own) {
         certificates = own::validity;
+    }
+
+    void watch(RuleUpdates updates) {
+        rules = updates::problem;
     }
 
     /** Of all nodes, by node and kind. */
@@ -127,7 +133,8 @@ final class NodeHealth implements AutoCloseable {
                         running.stream(),
                         files.problems(host.node(), Instant.now()).stream(),
                         openPeerPort.stream(),
-                        repairs().stream())
+                        repairs().stream(),
+                        rules.get().stream())
                 .flatMap(each -> each)
                 .toList();
     }

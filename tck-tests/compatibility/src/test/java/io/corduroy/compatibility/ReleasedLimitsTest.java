@@ -53,13 +53,18 @@ final class ReleasedLimitsTest {
                 workload.checkWithRule(server.url());
             }
             server.terminate(60_000);
+
+            server.start();
+            for (LimitsWorkload workload : both) {
+                workload.sendMore(released, server.url());
+            }
+            server.terminate(60_000);
         }
 
-        // The settings outlive the defaults and rules that they came from.
+        // The removal of the rules deletes nothing, and leaves what commands have set.
         try (BrokerProcess withoutRules = current.server(data)) {
             withoutRules.start();
             for (LimitsWorkload workload : both) {
-                workload.sendMore(released, withoutRules.url());
                 workload.check(current, withoutRules.url());
             }
             for (SettingSourcesWorkload workload : sources) {

@@ -38,18 +38,20 @@ record SettingSourcesWorkload(String name) {
 
     /** Every queue has the rule's value, except the one whose value a command has set. */
     void checkWithRule(String url) throws JMSException {
-        assertSources(url, "rule " + PATTERN);
-    }
-
-    void checkWithoutRule(String url) throws JMSException {
-        assertSources(url, "earlier configuration");
-    }
-
-    private void assertSources(String url, String sourceOfRuledValues) throws JMSException {
         try (Admin admin = new Admin(url)) {
             assertSetting(admin, "set", "100", "command");
             for (String suffix : List.of("plain", "unset")) {
-                assertSetting(admin, suffix, "500", sourceOfRuledValues);
+                assertSetting(admin, suffix, "500", "rule " + PATTERN);
+            }
+        }
+    }
+
+    /** The values that followed the rule have gone with it. */
+    void checkWithoutRule(String url) throws JMSException {
+        try (Admin admin = new Admin(url)) {
+            assertSetting(admin, "set", "100", "command");
+            for (String suffix : List.of("plain", "unset")) {
+                assertThat(admin.stat(AdminVerb.QUEUE_STAT, queue(suffix))).containsEntry(SETTING, "unlimited");
             }
         }
     }

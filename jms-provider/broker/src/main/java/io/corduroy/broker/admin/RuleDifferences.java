@@ -14,6 +14,7 @@ import io.corduroy.protocol.SettingTable;
 import io.corduroy.protocol.frame.Row;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,6 +37,12 @@ public final class RuleDifferences {
     private final PartitionContext context;
     private final Placement placement;
     private final SettingWarnings warnings;
+
+    // The IDs of the destinations that differ: by a harmless change, or only by others. A deleted one goes when it
+    // comes first.
+    private final Map<DestinationName, Integer> due = new LinkedHashMap<>();
+    private final Map<DestinationName, Integer> held = new LinkedHashMap<>();
+    private boolean compared;
 
     public RuleDifferences(PartitionContext context, Placement placement, SettingWarnings warnings) {
         this.context = context;
@@ -77,11 +84,56 @@ public final class RuleDifferences {
                 .toList();
     }
 
+    /** Takes constant time, amortized. */
+    public RuleStanding standing() {
+        if (!compared) {
+            return RuleStanding.UNKNOWN;
+        }
+        return anyDiffers(due) ? RuleStanding.DUE : anyDiffers(held) ? RuleStanding.HELD : RuleStanding.FOLLOWED;
+    }
+
+    private boolean anyDiffers(Map<DestinationName, Integer> ids) {
+        while (!ids.isEmpty()) {
+            Map.Entry<DestinationName, Integer> first =
+                    ids.entrySet().iterator().next();
+            if (context.state().destination(first.getValue()) != null) {
+                return true;
+            }
+            compare(first.getKey()); // it may have been replaced
+        }
+        return false;
+    }
+
+    /** Notes how a destination stands. Returns the changes that wait for an operator. */
+    private List<RuleRows.Difference> compare(DestinationName name) {
+        due.remove(name);
+        held.remove(name);
+        Destination destination = context.state().destination(name);
+        if (destination == null || !followsRules(destination) || isPlain(destination)) {
+            return List.of();
+        }
+        List<RuleRows.Difference> found = differencesOf(destination).stream()
+                .filter(each -> !each.source().equals(SettingReport.Source.COMMAND.text()))
+                .toList();
+        if (!found.isEmpty()) {
+            (found.stream().anyMatch(RuleRows.Difference::isHarmless) ? due : held).put(name, destination.id());
+        }
+        return found.stream().filter(each -> !each.isHarmless()).toList();
+    }
+
+    private boolean isPlain(Destination destination) {
+        return destination.settings().equals(DestinationSettings.DEFAULTS)
+                && context.journal().configured(destination.name()).equals(DestinationSettings.DEFAULTS);
+    }
+
     /** Logs the warnings that a command's record causes, once it is applied. */
     void warnOfEffects(DestinationName name) {
         Destination before = context.state().destination(name);
         List<String> known = before == null ? List.of() : warnings.of(name, before.settings());
         context.journal().onceApplied(() -> {
+            if (before != null) {
+                compare(name);
+            }
             Destination after = placement.isHome(name) ? context.state().destination(name) : null;
             List<String> added = after == null ? new ArrayList<>() : warnings.of(name, after.settings());
             added.removeAll(known);
@@ -91,11 +143,12 @@ public final class RuleDifferences {
         });
     }
 
-    /** Compares all destinations with the configuration, in steps, and logs one warning if some differ. A new leader calls it. */
-    public void warnOfDifferences(IncrementalTasks tasks) {
+    /** Compares all destinations with the configuration, in steps, and logs one warning if changes wait. A new leader calls it. */
+    public void compareAll(IncrementalTasks tasks) {
         long[] ids = context.state().destinations().sortedKeys();
-        if (ids.length > 0) {
-            tasks.addAtNextTurn(new Survey(ids));
+        compared = ids.length == 0;
+        if (!compared) {
+            tasks.add(new Survey(ids));
         }
     }
 
@@ -113,10 +166,7 @@ public final class RuleDifferences {
         public boolean step() {
             for (int end = Math.min(ids.length, next + DESTINATIONS_PER_STEP); next < end; next++) {
                 Destination destination = context.state().destination(ids[next]);
-                List<SettingReport.Difference> found =
-                        destination == null || !followsRules(destination) || isPlain(destination)
-                                ? List.of()
-                                : unintended(reportOf(destination));
+                List<RuleRows.Difference> found = destination == null ? List.of() : compare(destination.name());
                 if (destination != null && !found.isEmpty() && differing++ < MAX_NAMED) {
                     named.add(destination.name() + " "
                             + found.stream().map(each -> each.setting().key()).toList());
@@ -124,18 +174,14 @@ public final class RuleDifferences {
             }
             if (next == ids.length && differing > 0) {
                 LOG.warn(
-                        "existing destinations keep settings that differ from the configuration; see {}: partition={} destinations={} first={}",
+                        "changed rules are not applied where they can delete messages, or where a command may have set the value; see {}: partition={} destinations={} first={}",
                         REMEDY,
                         context.partition(),
                         differing,
                         named);
             }
-            return next < ids.length;
-        }
-
-        private boolean isPlain(Destination destination) {
-            return destination.settings().equals(DestinationSettings.DEFAULTS)
-                    && context.journal().configured(destination.name()).equals(DestinationSettings.DEFAULTS);
+            compared = next == ids.length;
+            return !compared;
         }
     }
 
@@ -162,26 +208,32 @@ public final class RuleDifferences {
                 if (item.isDeleted() || !followsRules(item)) {
                     return Optional.empty();
                 }
-                SettingReport report = reportOf(item);
-                List<RuleRows.Difference> differences = report.differences().stream()
-                        .map(each -> new RuleRows.Difference(
-                                each.setting(),
-                                each.stored(),
-                                each.configured(),
-                                each.source().text(),
-                                SettingTable.couldDelete(
-                                        each.setting(), item.settings(), afterApplying(item, report, each))))
-                        .toList();
+                List<RuleRows.Difference> differences = differencesOf(item);
                 return differences.isEmpty() ? Optional.empty() : Optional.of(RuleRows.pack(item.name(), differences));
             }
         };
     }
 
-    /** The settings if one difference is applied, together with all that no command has made. */
-    private static DestinationSettings afterApplying(
-            Destination destination, SettingReport report, SettingReport.Difference one) {
+    private List<RuleRows.Difference> differencesOf(Destination destination) {
+        SettingReport report = reportOf(destination);
+        return report.differences().stream()
+                .map(each -> new RuleRows.Difference(
+                        each.setting(),
+                        each.stored(),
+                        each.configured(),
+                        each.source().text(),
+                        couldDelete(destination, report, each, false) || couldDelete(destination, report, each, true)))
+                .toList();
+    }
+
+    /** Whether one difference can delete messages, if it is applied together with those that no command has made. */
+    private static boolean couldDelete(
+            Destination destination, SettingReport report, SettingReport.Difference one, boolean overridesUnknown) {
         Map<String, String> changes = new HashMap<>(Map.of(one.setting().key(), one.configured()));
-        unintended(report).forEach(each -> changes.put(each.setting().key(), each.configured()));
-        return RecordFields.settings(destination.settings(), changes);
+        unintended(report).stream()
+                .filter(each -> overridesUnknown || each.source() != SettingReport.Source.UNKNOWN)
+                .forEach(each -> changes.put(each.setting().key(), each.configured()));
+        return SettingTable.couldDelete(
+                one.setting(), destination.settings(), RecordFields.settings(destination.settings(), changes));
     }
 }

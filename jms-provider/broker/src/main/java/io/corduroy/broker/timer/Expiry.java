@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,6 +39,8 @@ public final class Expiry {
     private final Dispatcher dispatcher;
     private final DeadLetterRouter removals;
     private final SelectorSweep selectors;
+    private final BooleanSupplier isServing;
+
     /** Expired and taken, not yet removed; in order. */
     private Map<Subscription, RangeBuilder> found = new LinkedHashMap<>();
 
@@ -61,12 +64,15 @@ public final class Expiry {
         long sequence;
     }
 
+    /** @param isServing false while the node starts, and may still give a destination an expiry queue */
     public Expiry(
             PartitionState state,
             Journal journal,
             Dispatcher dispatcher,
             DeadLetterRouter removals,
-            SelectorSweep selectors) {
+            SelectorSweep selectors,
+            BooleanSupplier isServing) {
+        this.isServing = isServing;
         this.state = state;
         this.journal = journal;
         this.dispatcher = dispatcher;
@@ -87,7 +93,7 @@ public final class Expiry {
      * @param visited called for each destination, about once a second
      */
     boolean sweep(int atMost, Consumer<Destination> visited) {
-        if (swept == destinations.length && journal.nowMs() >= nextSweepMs) {
+        if (swept == destinations.length && journal.nowMs() >= nextSweepMs && isServing.getAsBoolean()) {
             nextSweepMs = journal.nowMs() + INTERVAL_MS;
             destinations = state.destinations().sortedKeys();
             swept = 0;

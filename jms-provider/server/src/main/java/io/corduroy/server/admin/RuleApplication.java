@@ -13,6 +13,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +36,9 @@ final class RuleApplication {
     /** For each destination, the rows of the settings to change. */
     private final ArrayDeque<List<Map<String, String>>> left = new ArrayDeque<>();
 
+    /** Null if an operator has asked for it. */
+    private @Nullable BooleanSupplier isDue;
+
     private int running;
     private int changed;
     private @Nullable Failure failure;
@@ -55,6 +59,18 @@ final class RuleApplication {
         clients.run(operation -> operation.collect(request), worker.completion(this::onListed, completion::onFailed));
     }
 
+    /**
+     * Applies only the harmless changes of one partition.
+     *
+     * @param stillDue false once another node leads it, whose configuration would then apply
+     */
+    synchronized void startHarmless(AdminWorker worker, int partition, BooleanSupplier stillDue) {
+        isDue = stillDue;
+        clients.run(
+                operation -> operation.executeAt(partition, request),
+                worker.completion(this::onListed, completion::onFailed));
+    }
+
     private synchronized void onListed(List<Map<String, String>> ofPartitions) {
         List<Map<String, String>> sorted = new ArrayList<>(ofPartitions);
         sorted.sort(Comparator.comparing(row -> row.getOrDefault(AdminColumn.NAME.key(), "")));
@@ -63,7 +79,9 @@ final class RuleApplication {
             for (RuleRows.Difference each : RuleRows.unpack(destination)) {
                 Map<String, String> row = rowOf(destination, each);
                 rows.add(row);
-                if (reasonToKeep(each).isEmpty() && !request.flag(AdminArgument.DRY_RUN)) {
+                if (isDue != null
+                        ? each.isHarmless()
+                        : reasonToKeep(each).isEmpty() && !request.flag(AdminArgument.DRY_RUN)) {
                     chosen.add(row);
                 }
             }
@@ -105,11 +123,14 @@ final class RuleApplication {
 
     private synchronized void proceed() {
         running++; // an alteration that fails at once must not complete the request from within this loop
-        while (running <= AT_ONCE && failure == null && !left.isEmpty()) {
+        while (running <= AT_ONCE && failure == null && !left.isEmpty() && (isDue == null || isDue.getAsBoolean())) {
             List<Map<String, String>> settings = left.remove();
+            AdminRequest alteration = alterationOf(settings);
             running++;
             clients.run(
-                    operation -> operation.execute(alterationOf(settings)),
+                    isDue == null
+                            ? operation -> operation.execute(alteration)
+                            : operation -> operation.followRules(alteration),
                     Completion.of(done -> onAltered(settings), cause -> onFailed(settings, cause)));
         }
         if (--running > 0) {

@@ -8,6 +8,7 @@ import io.corduroy.protocol.InvalidArgumentException;
 import io.corduroy.protocol.QueueTemplates;
 import io.corduroy.server.text.TextLines;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -224,6 +226,22 @@ public final class NodeConfig {
      */
     public boolean isSet(Setting<?> setting) {
         return values.containsKey(setting);
+    }
+
+    /** A text that is equal for configurations whose defaults and rules for destinations are. */
+    public String rulesDigest() {
+        List<Object> parts = new ArrayList<>();
+        for (Setting<String> setting : Settings.OF_DESTINATIONS) {
+            // Only for the retention time does it matter whether the built-in default is stated.
+            if (!get(setting).equals(setting.defaultValue())
+                    || (isSet(setting) && setting.name().equals(DestinationSetting.RETENTION_TIME.key()))) {
+                parts.add(List.of(setting.name(), get(setting)));
+            }
+            rules.forEach(rule ->
+                    rule.get(setting).ifPresent(value -> parts.add(List.of(setting.name(), rule.pattern(), value))));
+        }
+        return UUID.nameUUIDFromBytes(parts.toString().getBytes(StandardCharsets.UTF_8))
+                .toString();
     }
 
     /** The rules for single destinations, in their order. */

@@ -41,7 +41,10 @@ public enum ProblemKind {
             "The node joins the membership group again by itself. If the problem lasts, check that its name leads to it and that both peer ports are open between all nodes."),
     STATE_REPAIRED(
             false,
-            "See \"repairing the state\" in the node's log for the subscriptions that get messages again. The problem ends when the node restarts.");
+            "See \"repairing the state\" in the node's log for the subscriptions that get messages again. The problem ends when the node restarts."),
+    RULES_NOT_APPLIED(
+            false,
+            "Start every node with the same rules. Then read \"corduroy destination apply-rules --dry-run\", and run it without that flag.");
 
     private static final String RENEW =
             "Replace its files; no restart is needed. If you have, look for \"cannot reload\" in the node's log.";

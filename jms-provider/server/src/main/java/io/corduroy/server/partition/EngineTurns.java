@@ -1,6 +1,7 @@
 package io.corduroy.server.partition;
 
 import io.corduroy.broker.PartitionEngine;
+import io.corduroy.broker.admin.RuleStanding;
 import io.corduroy.log.PartitionLog;
 import io.corduroy.server.access.NodeAccess;
 import io.corduroy.server.metrics.Stage;
@@ -80,6 +81,9 @@ final class EngineTurns {
     private volatile @Nullable Throwable failure;
     private volatile boolean hasRepairedState;
 
+    /** As of the last turn. Any thread reads it. */
+    volatile RuleStanding rules = RuleStanding.UNKNOWN;
+
     EngineTurns(Loop loop, LongSupplier clockMs, NodeAccess access, Stalls stalls, Consumer<Throwable> whenFailed) {
         this.stalls = stalls;
         this.quorumWait = new QuorumWait(stalls);
@@ -142,6 +146,10 @@ final class EngineTurns {
             access.offer(running.state().access().policy());
             if (running.state().audit().findingCount() > 0) {
                 hasRepairedState = true;
+            }
+            RuleStanding standing = running.ruleStanding();
+            if (standing != rules) {
+                rules = standing;
             }
             role.onTurnEnd(running);
             while (!atNextTurnEnd.isEmpty()) {

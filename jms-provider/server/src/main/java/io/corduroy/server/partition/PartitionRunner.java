@@ -6,6 +6,7 @@ import io.corduroy.broker.PartitionEngine;
 import io.corduroy.broker.PartitionMessage;
 import io.corduroy.broker.PartitionShell;
 import io.corduroy.broker.access.AccessPolicy;
+import io.corduroy.broker.admin.RuleStanding;
 import io.corduroy.broker.port.Forwarder;
 import io.corduroy.broker.storage.MirrorContacts;
 import io.corduroy.log.CheckpointTask;
@@ -146,6 +147,7 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
     public void abdicate(String why) {
         turns.engine = null;
         turns.log = null;
+        turns.rules = RuleStanding.UNKNOWN;
         disk.endCheckpoint();
         clients.redirectAll(why);
         whenAbdicated.run();
@@ -465,6 +467,11 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
     /** Whether its stored state has needed a repair since the node started. Any thread. */
     public boolean hasRepairedState() {
         return turns.hasRepairedState();
+    }
+
+    /** How its destinations compare with this node's configuration. Any thread. */
+    public RuleStanding ruleStanding() {
+        return turns.failure() == null ? turns.rules : RuleStanding.UNKNOWN;
     }
 
     /** Records the recovery time, for metrics. */

@@ -3,6 +3,7 @@ package io.corduroy.faults.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.corduroy.harness.Await;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.DestinationSettings;
@@ -128,15 +129,32 @@ final class Trial {
         }
     }
 
-    private void applyRules() throws JMSException {
+    private void applyRules() throws JMSException, InvalidArgumentException {
         Map<String, String> own = Map.of("pattern", subject.name());
-        if (cell.takesEffect()) {
+        boolean waits = cell.takesEffect() && couldDelete();
+        if (waits) {
             assertThat(subject.stat().get("warnings")).contains(key + "=", "differs from the configured");
+        } else { // a cluster applies it a moment after its last node has started
+            Await.until(
+                    "the rule is applied",
+                    () -> subject.administer(
+                                    AdminVerb.DESTINATION_APPLY_RULES,
+                                    Map.of("pattern", subject.name(), "dry-run", "true"))
+                            .isEmpty());
         }
         assertThat(subject.administer(AdminVerb.DESTINATION_APPLY_RULES, own))
                 .extracting(row -> row.get("setting") + " " + row.get("change"))
-                .isEqualTo(cell.takesEffect() ? List.of(key + " changed") : List.of());
+                .isEqualTo(waits ? List.of(key + " changed") : List.of());
         assertThat(subject.administer(AdminVerb.DESTINATION_APPLY_RULES, own)).isEmpty();
+    }
+
+    private boolean couldDelete() throws InvalidArgumentException {
+        Map<String, String> before = others();
+        if (subject.isStream()) {
+            before.putIfAbsent("retention-time", "7d");
+        }
+        DestinationSettings stored = DestinationSettings.DEFAULTS.with(before);
+        return SettingTable.couldDelete(cell.setting(), stored, stored.with(Map.of(key, probe.value())));
     }
 
     private void checkReport(Map<String, String> stat) throws InvalidArgumentException {

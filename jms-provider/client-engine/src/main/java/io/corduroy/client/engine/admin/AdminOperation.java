@@ -151,6 +151,14 @@ public final class AdminOperation {
         steps.askAll(request.verb(), request.arguments(), steps::finish);
     }
 
+    /** Carries out an alteration that unsets settings, provided that none of them was set by a command. */
+    public void followRules(AdminRequest alteration) {
+        exclusively(
+                alteration,
+                AtomicChanges::followRules,
+                () -> completion.onFailed(Failure.invalid("the cluster level is too low to apply rules")));
+    }
+
     /** A change of a destination or its subscriptions, which waits for earlier ones. */
     private void exclusively(
             AdminRequest request, BiConsumer<AtomicChanges, DestinationName> atomic, Runnable unrecorded) {
@@ -379,7 +387,9 @@ public final class AdminOperation {
     private void remove(AdminRequest request, DestinationName queue, List<Recipient> shares) {
         Runnable unrecorded = () -> removeInTurn(steps.removing(request), request, shares, List.of());
         // A recorded step cannot fix a limited number of delayed messages, because they have no sequences.
+        // Named messages need no record: a repetition takes no others.
         if (shares.size() < 2
+                || request.text(AdminArgument.MESSAGES).isPresent()
                 || request.verb() == AdminVerb.MESSAGE_DELIVER
                 || request.flag(AdminArgument.DELAYED_ONLY)) {
             unrecorded.run();

@@ -9,6 +9,7 @@ import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.RuleRows;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -77,6 +78,23 @@ record AtomicChanges(Attempt attempt, AdminRequest request, AdminOperation.Timer
                     all.addAll(Step.onEach(topic.shares(), deletion.verb(), forced));
                     next.run();
                 });
+    }
+
+    /** As {@link #alter}, unless a command has meanwhile set one of the settings to unset. */
+    void followRules(DestinationName name) {
+        Steps steps = attempt.steps();
+        steps.statHome(name, found -> {
+            List<String> sources = List.of(found.rows()
+                    .get(0)
+                    .getOrDefault(AdminColumn.SOURCES.key(), "")
+                    .split("; ", -1));
+            if (Stream.of(request.required(AdminArgument.UNSET).split(",", -1))
+                    .allMatch(key -> sources.contains(key + "=" + RuleRows.FOLLOWS_RULES))) {
+                alter(name);
+            } else {
+                steps.refuse(ErrorCode.IN_USE, name, "was altered meanwhile");
+            }
+        });
     }
 
     void alter(DestinationName name) {
