@@ -5,15 +5,20 @@ import io.corduroy.cli.transfer.Migration;
 import io.corduroy.cli.transfer.SourceBroker;
 import io.corduroy.client.AdminConnection;
 import io.corduroy.client.url.UrlText;
-import io.corduroy.server.text.Printable;
+import io.corduroy.protocol.AdminArgument;
+import io.corduroy.protocol.AdminVerb;
+import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.DestinationSetting;
+import io.corduroy.protocol.ErrorCode;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
 import jakarta.jms.TransactionRolledBackException;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -87,8 +92,13 @@ final class Migrate extends Action.OnServer {
                     "Keep moving new messages, and reconnect to either broker, until stopped with Ctrl-C or SIGTERM.")
     private boolean follow;
 
-    @Option(names = "--ignore-delayed", description = "Resume even though the Artemis queue has delayed messages.")
+    @Option(names = "--ignore-delayed", description = "Run even though the Artemis queue has delayed messages.")
     private boolean ignoreDelayed;
+
+    @Option(
+            names = "--properties-as-text",
+            description = "Store char and byte[] properties as strings, bytes in Base64, instead of stopping at them.")
+    private boolean propertiesAsText;
 
     @Option(
             names = "--from-max-delivery-attempts",
@@ -96,6 +106,9 @@ final class Migrate extends Action.OnServer {
             description =
                     "The max-delivery-attempts of the Artemis address; -1 is unlimited. Required, and used, only if the source does not report it.")
     private Optional<Integer> statedAttempts = Optional.empty();
+
+    /** Whether --to names a queue that exists. */
+    private boolean hasChosenQueue;
 
     @Override
     public Integer call() throws IOException, InterruptedException {
@@ -117,6 +130,7 @@ final class Migrate extends Action.OnServer {
                 throw new CommandFailure(ExitCode.NOT_FOUND, "cannot read --client-jar " + jar);
             }
         }
+        to.ifPresent(this::checkTarget);
         // The library stays open: the client's threads load classes after its connection is closed.
         ClientLibrary library = new ClientLibrary(jars);
         if (!follow) {
@@ -148,20 +162,59 @@ final class Migrate extends Action.OnServer {
 
     private int migrate(AdminConnection connection, ClientLibrary library, Work work) throws JMSException {
         Thread.currentThread().setContextClassLoader(library);
-        PrintWriter err = spec.commandLine().getErr();
-        DestinationArgument target = to.orElse(queue);
+        DestinationArgument target = to.orElseGet(this::namesake);
         String secret = password.orElse(System.getenv().getOrDefault("CORDUROY_FROM_PASSWORD", ""));
         try (Connection from = broker.connect(library, url, user.orElse(""), secret)) {
             Migration migration = new Migration(
-                    broker.open(from, queue.name().name(), statedAttempts),
+                    broker.open(from, queue.name().name(), statedAttempts, hasChosenQueue),
                     transfer.open(connection, "migrate " + queue, target),
                     UrlText.withoutPasswords(url.replaceAll("\\?[^,)]*", "")) + " " + target,
-                    warning -> err.println(Printable.line(warning)));
+                    propertiesAsText);
             work.run(migration);
         } catch (IOException | TransactionRolledBackException e) {
             throw TransferOptions.interrupted(e);
         }
         return ExitCode.OK;
+    }
+
+    /** The queue of the source's name. In Artemis' address::queue, only the queue counts. */
+    private DestinationArgument namesake() {
+        String name = queue.name().name();
+        int separator = broker == SourceBroker.ARTEMIS ? name.indexOf("::") : -1;
+        return separator < 0
+                ? queue
+                : new DestinationArgument(
+                        new DestinationName(DestinationName.Kind.QUEUE, name.substring(separator + 2)));
+    }
+
+    private void checkTarget(DestinationArgument target) {
+        Optional<Map<String, String>> existing = stat(target);
+        hasChosenQueue = target.isQueue() && existing.isPresent();
+        if (!target.isQueue()
+                && existing.filter(row -> "true".equals(row.get(DestinationSetting.STREAM.key())))
+                        .isEmpty()) {
+            throw new CommandFailure(
+                    ExitCode.USAGE,
+                    "--to must name a queue or a stream that exists, because a topic discards what no subscription takes");
+        }
+    }
+
+    /** On a connection of its own, because the other one needs a client ID before its first use. */
+    private Optional<Map<String, String>> stat(DestinationArgument target) {
+        List<Map<String, String>> rows = new ArrayList<>();
+        server.run(connection -> {
+            try {
+                rows.addAll(connection.administer(
+                        target.isQueue() ? AdminVerb.QUEUE_STAT : AdminVerb.TOPIC_STAT,
+                        Map.of(AdminArgument.NAME.key(), target.name().name())));
+            } catch (JMSException e) {
+                if (!ErrorCode.DESTINATION_UNKNOWN.name().equals(e.getErrorCode())) {
+                    throw e;
+                }
+            }
+            return ExitCode.OK;
+        });
+        return rows.stream().findFirst();
     }
 
     private void moveAll(Migration migration) throws JMSException, IOException {

@@ -6,6 +6,7 @@ import io.corduroy.transport.LocalPorts;
 import jakarta.jms.Connection;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSException;
+import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;
 import jakarta.jms.QueueBrowser;
 import jakarta.jms.Session;
@@ -18,9 +19,13 @@ import java.util.Enumeration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apache.activemq.artemis.api.core.QueueConfiguration;
+import org.apache.activemq.artemis.api.core.RoutingType;
 import org.apache.activemq.artemis.api.core.SimpleString;
+import org.apache.activemq.artemis.api.core.client.ActiveMQClient;
+import org.apache.activemq.artemis.api.core.client.ClientMessage;
 import org.apache.activemq.artemis.core.config.impl.ConfigurationImpl;
 import org.apache.activemq.artemis.core.security.CheckType;
 import org.apache.activemq.artemis.core.security.Role;
@@ -28,12 +33,15 @@ import org.apache.activemq.artemis.core.server.embedded.EmbeddedActiveMQ;
 import org.apache.activemq.artemis.core.settings.impl.AddressSettings;
 import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
 import org.apache.activemq.artemis.spi.core.security.ActiveMQSecurityManager;
+import org.apache.activemq.artemis.utils.DataConstants;
 import org.apache.activemq.broker.BrokerService;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Migrates {@code -Dmigrate.messages} from real brokers. The javax client is killed, and the jakarta client resumes. */
 @Tag("full")
@@ -89,7 +97,8 @@ class MigrateTest extends TransferFixture {
         }
         run(0, "queue", "create", "limited", "--max-messages", 1);
 
-        run(1, command.toArray());
+        assertThat(run(4, command.toArray())).contains("last delivery attempt");
+        run(1, Stream.concat(command.stream(), Stream.of("--ignore-delayed")).toArray());
         run(0, "queue", "alter", "limited", "--max-messages", "unlimited");
         assertThat(run(4, command.toArray())).contains(": 1 messages of the source are delayed");
         command.add("--ignore-delayed");
@@ -205,6 +214,153 @@ class MigrateTest extends TransferFixture {
         artemis.getActiveMQServer().updateQueue(QueueConfiguration.of("prices").setNonDestructive(false));
         run(0, command("prices", "artemis", from).toArray());
         assertHasSamples("prices", 3);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            bytes = {
+                ClientMessage.TEXT_TYPE,
+                ClientMessage.MAP_TYPE,
+                ClientMessage.STREAM_TYPE,
+                ClientMessage.OBJECT_TYPE
+            })
+    void aCoreBodyThatJmsCannotReadWholeStaysAtTheSource(byte type) throws Exception {
+        String from = startArtemis(new AddressSettings());
+        String queue = "core" + type;
+        sendOverCore(from, queue, type, message -> {
+            switch (type) {
+                case ClientMessage.TEXT_TYPE -> message.getBodyBuffer().writeString("quote for order 17");
+                case ClientMessage.STREAM_TYPE ->
+                    message.getBodyBuffer().writeBytes(new byte[] {DataConstants.LONG, 1});
+                default -> message.getBodyBuffer().writeBytes(new byte[] {0, 0, 0, 0, 1, 7});
+            }
+        });
+
+        assertThat(run(1, command(queue, "artemis", from).toArray())).contains("Core API", "another queue");
+
+        assertThat(depth(queue)).isZero();
+        assertThat(sourceDepth(queue)).isOne();
+    }
+
+    @Test
+    void aBareReplyAddressAndPropertiesThatJmsHidesAreKept() throws Exception {
+        String from = startArtemis(new AddressSettings());
+        sendOverCore(
+                from,
+                "requests",
+                ClientMessage.BYTES_TYPE,
+                message -> message.putStringProperty("JMSReplyTo", "replies").putStringProperty("JMSRegion", "eu"));
+
+        run(0, command("requests", "artemis", from).toArray());
+
+        try (MessageConsumer consumer = session.createConsumer(session.createQueue("requests"))) {
+            Message moved = consumer.receive(60_000);
+            assertThat(moved.getJMSReplyTo()).isEqualTo(session.createQueue("replies"));
+            assertThat(moved.getStringProperty("JMSRegion")).isEqualTo("eu");
+        }
+    }
+
+    @Test
+    void aBinaryPropertyBecomesTextOnlyOnRequest() throws Exception {
+        String from = startArtemis(new AddressSettings());
+        sendOverCore(from, "signed", ClientMessage.BYTES_TYPE, message -> message.putBytesProperty("mac", new byte[3]));
+        List<String> command = command("signed", "artemis", from);
+
+        assertThat(run(1, command.toArray())).contains("mac", "--properties-as-text");
+        assertThat(sourceDepth("signed")).isOne();
+
+        command.add("--properties-as-text");
+        run(0, command.toArray());
+        try (MessageConsumer consumer = session.createConsumer(session.createQueue("signed"))) {
+            assertThat(consumer.receive(60_000).getStringProperty("mac")).isEqualTo("AAAA");
+        }
+    }
+
+    @Test
+    void aQualifiedNameMeansItsQueue() throws Exception {
+        String from = startArtemis(new AddressSettings());
+        sendOverCore(from, "jobs", ClientMessage.BYTES_TYPE, message -> {});
+
+        run(0, command("jobs::jobs", "artemis", from).toArray());
+
+        assertThat(depth("jobs")).isOne();
+    }
+
+    @Test
+    void aSubscriptionIsRefused() throws Exception {
+        String from = startArtemis(new AddressSettings());
+        try (var factory = new ActiveMQConnectionFactory(from);
+                var context = factory.createContext()) {
+            context.setClientID("billing");
+            context.createDurableConsumer(context.createTopic("events"), "invoices")
+                    .close();
+            context.createProducer().send(context.createTopic("events"), "event");
+        }
+
+        for (String name : List.of("events::billing.invoices", "billing.invoices")) {
+            assertThat(run(2, command(name, "artemis", from).toArray())).contains("subscription");
+        }
+
+        List<String> toQueue = command("billing.invoices", "artemis", from);
+        toQueue.addAll(List.of("--to", "chosen"));
+        run(2, toQueue.toArray());
+        assertThat(sourceDepth("billing.invoices")).isOne();
+
+        run(0, "queue", "create", "chosen");
+        run(0, toQueue.toArray());
+        assertThat(depth("chosen")).isOne();
+    }
+
+    @Test
+    void aTopicIsNoTargetAndAPatternIsNoSource() throws Exception {
+        String from = startClassic();
+        try (Connection source = new org.apache.activemq.ActiveMQConnectionFactory(from).createConnection()) {
+            Samples.send(source, "parts.a", 2);
+        }
+        run(0, "topic", "create", "unread");
+        List<String> toTopic = command("parts.a", "classic", from);
+        toTopic.addAll(List.of("--to", "topic:unread"));
+
+        assertThat(run(2, toTopic.toArray())).contains("queue or a stream");
+        for (String name : List.of("parts.>", "parts.*", "parts.a,parts.b")) {
+            assertThat(run(2, command(name, "classic", from).toArray())).contains("one queue");
+        }
+
+        run(0, command("parts.a", "classic", from).toArray());
+        assertHasSamples("parts.a", 2);
+    }
+
+    @Test
+    void aLastDeliveryAttemptIsFoundBehindTheFirstMessage() throws Exception {
+        String from = startArtemis(new AddressSettings().setMaxDeliveryAttempts(2));
+        try (var factory = new ActiveMQConnectionFactory(from);
+                var context = factory.createContext(Session.SESSION_TRANSACTED)) {
+            context.createProducer().send(context.createQueue("worn"), "fresh");
+            context.createProducer().setProperty("fails", true).send(context.createQueue("worn"), "failed once");
+            context.commit();
+            context.createConsumer(context.createQueue("worn"), "fails = true").receive();
+            context.rollback();
+        }
+
+        assertThat(run(4, command("worn", "artemis", from).toArray())).contains("max-delivery-attempts");
+
+        assertThat(sourceDepth("worn")).isEqualTo(2);
+    }
+
+    private long sourceDepth(String queue) {
+        return artemis.getActiveMQServer().locateQueue(queue).getMessageCount();
+    }
+
+    private static void sendOverCore(String from, String queue, byte type, Consumer<ClientMessage> content)
+            throws Exception {
+        try (var locator = ActiveMQClient.createServerLocator(from);
+                var factory = locator.createSessionFactory();
+                var core = factory.createSession(true, true, 0)) {
+            core.createQueue(QueueConfiguration.of(queue).setRoutingType(RoutingType.ANYCAST));
+            ClientMessage message = core.createMessage(type, true);
+            content.accept(message);
+            core.createProducer(queue).send(message);
+        }
     }
 
     private static Object[] stating(int attempts, List<String> command) {

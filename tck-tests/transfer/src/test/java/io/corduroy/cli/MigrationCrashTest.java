@@ -82,7 +82,7 @@ class MigrationCrashTest extends TransferFixture {
         try (AdminConnection target = (AdminConnection) new CorduroyConnectionFactory(url).createConnection()) {
             ResumableSender sender = new ResumableSender(
                     target, "steady", new DestinationName(DestinationName.Kind.QUEUE, "steady"), false);
-            assertThat(new Migration(source, sender, "a", warning -> {}).follow(false, untilIdle))
+            assertThat(new Migration(source, sender, "a", false).follow(false, untilIdle))
                     .isTrue();
         }
 
@@ -94,7 +94,7 @@ class MigrationCrashTest extends TransferFixture {
         try (AdminConnection target = (AdminConnection) new CorduroyConnectionFactory(url).createConnection()) {
             ResumableSender sender =
                     new ResumableSender(target, queue, new DestinationName(DestinationName.Kind.QUEUE, queue), false);
-            return new Migration(source, sender, route, warning -> {}).run(1, false, count -> {});
+            return new Migration(source, sender, route, false).run(1, false, count -> {});
         }
     }
 

@@ -7,7 +7,6 @@ import jakarta.jms.Message;
 import jakarta.jms.Queue;
 import jakarta.jms.Session;
 import jakarta.jms.TextMessage;
-import java.util.Enumeration;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -36,19 +35,20 @@ final class ArtemisDeliveryLimit {
         this.mayDelay = mayDelay;
     }
 
-    /** Checks the first message: redeliveries return to the head of the queue. */
-    void requireSpareAttempt(Connection connection, Queue queue) throws JMSException {
-        try (Session session = connection.createSession(false, Session.AUTO_ACKNOWLEDGE)) {
-            Enumeration<?> messages = session.createBrowser(queue).getEnumeration();
-            int used = messages.hasMoreElements()
-                    ? ((Message) JmsBridge.wrap(messages.nextElement())).getIntProperty("JMSXDeliveryCount")
-                    : 0;
-            if (limit > 0 && used + 1 >= limit) {
-                throw new JMSException(
-                        "an interruption would use up the source's " + limit
-                                + " delivery attempts; set max-delivery-attempts to -1 for address " + address,
-                        ErrorCode.IN_USE.name());
-            }
+    boolean isLimited() {
+        return limit > 0;
+    }
+
+    String remedy() {
+        return "set max-delivery-attempts to -1 for address " + address;
+    }
+
+    /** Checks a message that has been delivered this often. */
+    void requireSpareAttempt(int used) throws JMSException {
+        if (isLimited() && used + 1 >= limit) {
+            throw new JMSException(
+                    "an interruption would use up the source's " + limit + " delivery attempts; " + remedy(),
+                    ErrorCode.IN_USE.name());
         }
     }
 

@@ -3,6 +3,8 @@ package io.corduroy.cli.transfer;
 import static io.corduroy.cli.transfer.JmsBridge.call;
 import static io.corduroy.cli.transfer.JmsBridge.get;
 
+import io.corduroy.artemis.message.CoreNames;
+import io.corduroy.artemis.message.Messages;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.message.BodyType;
 import jakarta.jms.Connection;
@@ -10,14 +12,15 @@ import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;
 import jakarta.jms.Queue;
-import jakarta.jms.QueueBrowser;
 import jakarta.jms.Session;
+import jakarta.jms.StreamMessage;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
-import java.util.Enumeration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** A queue on Artemis. */
@@ -26,6 +29,7 @@ final class ArtemisQueue implements SourceQueue {
     private static final int INDIVIDUAL_ACKNOWLEDGE = 101;
 
     private static final byte MULTICAST = 0;
+    private static final Set<String> HEADERS = Set.of("JMSCorrelationID", "JMSType");
 
     private final Session session;
     private final Object coreSession;
@@ -34,12 +38,23 @@ final class ArtemisQueue implements SourceQueue {
     private final List<Object> unacknowledged = new ArrayList<>();
     private @Nullable MessageConsumer consumer;
 
-    ArtemisQueue(Connection connection, String name, Optional<Integer> statedAttempts) throws JMSException {
+    /** Scheduled messages, and those in a redelivery delay, are counted but cannot be browsed. */
+    private long hidden;
+
+    ArtemisQueue(Connection connection, String name, Optional<Integer> statedAttempts, boolean hasChosenTarget)
+            throws JMSException {
         session = connection.createSession(false, INDIVIDUAL_ACKNOWLEDGE);
         coreSession = get(session, "getCoreSession");
         queue = session.createQueue(name);
         if (!(boolean) query("isExists")) {
             throw new JMSException("the source has no queue " + name, ErrorCode.DESTINATION_UNKNOWN.name());
+        }
+        if (!hasChosenTarget
+                && String.valueOf(call(describe(), "getRoutingType")).equals("MULTICAST")) {
+            throw new JMSException(
+                    name + " is a subscription of " + query("getAddress") + ", which migrate cannot fill; let its"
+                            + " subscriber empty it at the source. If an existing queue is meant to get its messages, add --to QUEUE",
+                    ErrorCode.INVALID_ARGUMENT.name());
         }
         if (Boolean.TRUE.equals(call(describe(), "isNonDestructive"))) {
             throw new JMSException(
@@ -53,7 +68,9 @@ final class ArtemisQueue implements SourceQueue {
                     ErrorCode.IN_USE.name());
         }
         redelivery = ArtemisDeliveryLimit.query(connection, query("getAddress").toString(), statedAttempts);
-        redelivery.requireSpareAttempt(connection, queue);
+        if (redelivery.isLimited() || redelivery.mayDelay) {
+            survey();
+        }
     }
 
     private Object query(String getter) throws JMSException {
@@ -64,19 +81,34 @@ final class ArtemisQueue implements SourceQueue {
         return get(coreSession, "queueQuery", get(queue, "getSimpleAddress"));
     }
 
-    /** Messages that wait for a redelivery delay are counted but cannot be browsed. */
+    /** Looks at every message: one that has failed before can be anywhere in the queue. */
+    private void survey() throws JMSException {
+        redelivery.requireSpareAttempt(0);
+        hidden = (long) query("getMessageCount");
+        Object browser = get(coreSession, "createConsumer", get(queue, "getSimpleAddress"), true);
+        for (; hidden > 0; hidden--) {
+            Object message = call(browser, "receiveImmediate");
+            if (message == null) {
+                break;
+            }
+            redelivery.requireSpareAttempt((int) get(message, "getDeliveryCount"));
+        }
+        call(browser, "close");
+    }
+
+    @Override
+    public void requireSurveyed() throws JMSException {
+        if (hidden > 0 && redelivery.mayDelay && redelivery.isLimited()) {
+            throw new JMSException(
+                    hidden + " messages of the source are delayed, and may be on their last delivery attempt; "
+                            + redelivery.remedy() + ", or add --ignore-delayed if they are only scheduled",
+                    ErrorCode.IN_USE.name());
+        }
+    }
+
     @Override
     public void requireReturned() throws JMSException {
-        if (!redelivery.mayDelay) {
-            return;
-        }
-        long hidden = (long) query("getMessageCount");
-        try (QueueBrowser browser = session.createBrowser(queue)) {
-            for (Enumeration<?> all = browser.getEnumeration(); hidden > 0 && all.hasMoreElements(); hidden--) {
-                all.nextElement();
-            }
-        }
-        if (hidden > 0) {
+        if (hidden > 0 && redelivery.mayDelay) {
             throw new JMSException(
                     hidden
                             + " messages of the source are delayed, and later ones could overtake them; wait for its redelivery-delay, then add --ignore-delayed if only scheduled messages remain",
@@ -98,7 +130,9 @@ final class ArtemisQueue implements SourceQueue {
         if (call(core, "getObjectProperty", "JMSCorrelationID") instanceof byte[] id) {
             copy.correlationId = id;
         }
+        keepHiddenProperties(message, core, copy);
         keepOrigin(copy);
+        requireWholeBody(message, core, copy);
         if (copy.bodyType == BodyType.OBJECT && (int) get(core, "getBodySize") > 0) {
             copy.bytes.write(serializedObject(message));
         } else if (copy.bodyType == BodyType.BYTES
@@ -109,6 +143,45 @@ final class ArtemisQueue implements SourceQueue {
         unacknowledged.add(core);
         // JMSMessageID alone is optional, and copies of a message share it.
         return Optional.of(new Received(get(core, "getMessageID") + "/" + copy.timestampMs, copy));
+    }
+
+    /** The JMS API shows no reply address without a prefix, and no property whose name begins with JMS. */
+    private static void keepHiddenProperties(Message message, Object core, PortableMessage copy)
+            throws JMSException, IOException {
+        for (Object key : List.copyOf((Set<?>) get(core, "getPropertyNames"))) {
+            String name = key.toString();
+            if (!name.startsWith("JMS") || copy.properties.containsKey(name) || HEADERS.contains(name)) {
+                continue;
+            }
+            Object value = message.getObjectProperty(name);
+            if (!name.equals(Messages.REPLY_TO)) {
+                copy.properties.put(name, value);
+            } else if (value != null) {
+                try {
+                    copy.replyTo = CoreNames.ofReply(value.toString());
+                } catch (IllegalArgumentException e) {
+                    throw copy.cannotConvert("its reply address is invalid: " + e.getMessage());
+                }
+            }
+        }
+    }
+
+    /** A program on the Core API can write any bytes under any type, and JMS reads only as many as that type has. */
+    private static void requireWholeBody(Message message, Object core, PortableMessage copy)
+            throws JMSException, IOException {
+        if (copy.bodyType == BodyType.NONE || copy.bodyType == BodyType.BYTES) {
+            return;
+        }
+        if (message instanceof StreamMessage stream) { // an incomplete last value looks like the end
+            stream.reset();
+            for (int i = 0; i < copy.stream.size(); i++) {
+                stream.readObject();
+            }
+        }
+        if ((int) get(get(core, "getBodyBuffer"), "readableBytes") > 0) {
+            throw copy.cannotConvert("its body was written with the Core API, and is not in the form of a JMS "
+                    + copy.bodyType.name().toLowerCase(Locale.ROOT) + " message");
+        }
     }
 
     /** The original queue of a multicast address is a subscription, so such a message names its topic. */

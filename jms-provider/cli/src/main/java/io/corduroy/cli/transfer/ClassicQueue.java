@@ -3,6 +3,9 @@ package io.corduroy.cli.transfer;
 import static io.corduroy.cli.transfer.JmsBridge.call;
 import static io.corduroy.cli.transfer.JmsBridge.get;
 
+import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.message.BodyType;
+import io.corduroy.protocol.message.SenderProperties;
 import jakarta.jms.BytesMessage;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
@@ -34,6 +37,11 @@ final class ClassicQueue implements SourceQueue {
     private @Nullable MessageConsumer consumer;
 
     ClassicQueue(Connection connection, String name) throws JMSException {
+        if (name.chars().anyMatch(each -> "*>,?".indexOf(each) >= 0)) {
+            throw new JMSException(
+                    name + " is a pattern, a list or has options; name one queue, and run the command for each",
+                    ErrorCode.INVALID_ARGUMENT.name());
+        }
         this.name = name;
         // By default the client dead-letters a message that it has received seven times.
         call(get(connection, "getRedeliveryPolicy"), "setMaximumRedeliveries", -1);
@@ -70,6 +78,14 @@ final class ClassicQueue implements SourceQueue {
         }
         if (get(message, "getGroupSequence") instanceof Integer sequence && sequence != 0) {
             copy.properties.put("JMSXGroupSeq", sequence);
+        }
+        if (call(message, "getUserID") instanceof String user) {
+            copy.properties.putIfAbsent(SenderProperties.USER_ID, user);
+        }
+        if (copy.bodyType == BodyType.NONE
+                && call(message, "getContent") != null
+                && (int) get(get(message, "getContent"), "getLength") > 0) {
+            throw copy.cannotConvert("it has a body, but none of the types of JMS");
         }
         Object original = call(message, "getOriginalDestination");
         if (original != null && !(boolean) get(original, "isComposite")) {

@@ -1,6 +1,7 @@
 package io.corduroy.cli.transfer;
 
 import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.message.DuplicateDetection;
 import io.corduroy.server.text.Printable;
 import jakarta.jms.JMSException;
 import jakarta.jms.MessageFormatException;
@@ -8,13 +9,13 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
 /**
@@ -45,25 +46,25 @@ public final class Migration {
     private final SourceQueue source;
     private final ResumableSender target;
     private final String route;
-    private final Consumer<String> warnings;
+    private final boolean propertiesAsText;
 
     /** IDs that are stored in Corduroy and may still be at the source. */
     private final Set<String> inDoubt = new LinkedHashSet<>();
 
     private long lastTimestampMs;
-    private boolean warned;
 
     /**
      * Prepares a run.
      *
      * @param route identifies the source broker and the target; an unfinished job must have the same
+     * @param propertiesAsText whether char and byte[] properties become strings, instead of stopping the run
      */
-    public Migration(SourceQueue source, ResumableSender target, String route, Consumer<String> warnings) {
+    public Migration(SourceQueue source, ResumableSender target, String route, boolean propertiesAsText) {
         this.source = source;
         this.target = target;
         this.route =
                 UUID.nameUUIDFromBytes(route.getBytes(StandardCharsets.UTF_8)).toString();
-        this.warnings = warnings;
+        this.propertiesAsText = propertiesAsText;
     }
 
     /**
@@ -103,6 +104,9 @@ public final class Migration {
 
     private void begin(boolean ignoreDelayed) throws JMSException {
         if (target.progress().isEmpty()) {
+            if (!ignoreDelayed) {
+                source.requireSurveyed();
+            }
             commit();
         } else {
             resume(ignoreDelayed);
@@ -168,22 +172,28 @@ public final class Migration {
         for (var property : message.properties.entrySet()) {
             Object value = property.getValue();
             if (value instanceof byte[] || value instanceof Character) {
-                property.setValue(
-                        value instanceof byte[] bytes ? Base64.getEncoder().encodeToString(bytes) : value.toString());
-                if (!warned) {
-                    warned = true;
-                    warnings.accept("char and byte[] properties become strings, bytes in Base64; the first is "
-                            + property.getKey());
-                }
+                property.setValue(textOf(message, property.getKey(), value));
             }
         }
         try {
             target.send(message);
         } catch (IllegalArgumentException | MessageFormatException e) {
-            throw new IOException(
-                    "cannot convert source message " + message.messageId + ": " + e.getMessage()
-                            + "; move it to another queue",
-                    e);
+            throw message.cannotConvert(String.valueOf(e.getMessage()));
         }
+    }
+
+    /** JMS has no char and byte[] properties. The source broker's own mean nothing to a consumer. */
+    private String textOf(PortableMessage message, String name, Object value) throws IOException {
+        if (!propertiesAsText && !name.startsWith("_AMQ_") && !name.startsWith("JMS_AMQP_")) {
+            throw new IOException("property " + name + " of source message " + message.messageId + " is a "
+                    + (value instanceof byte[] ? "byte[]" : "char")
+                    + "; add --properties-as-text to store it as a string");
+        }
+        if (!(value instanceof byte[] bytes)) {
+            return value.toString();
+        }
+        return name.equals(DuplicateDetection.ARTEMIS_PROPERTY)
+                ? HexFormat.of().formatHex(bytes) // as the Core listener stores it, so that a resend is recognized
+                : Base64.getEncoder().encodeToString(bytes);
     }
 }

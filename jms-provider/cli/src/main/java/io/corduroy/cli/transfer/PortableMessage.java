@@ -6,10 +6,12 @@ import io.corduroy.protocol.message.BodyType;
 import jakarta.jms.Message;
 import java.io.Closeable;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** A message that belongs to no provider. Closing it releases its body. */
@@ -57,6 +59,13 @@ public final class PortableMessage implements Closeable {
     void setOriginalDestination(boolean queue, String name) {
         DestinationName.Kind kind = queue ? DestinationName.Kind.QUEUE : DestinationName.Kind.TOPIC;
         properties.put(Origin.DESTINATION_PROPERTY, Origin.textOf(new DestinationName(kind, name)));
+    }
+
+    /** The failure of a migration at this message, which stays at the source. */
+    IOException cannotConvert(String why) {
+        return new IOException("cannot convert source message "
+                + Objects.requireNonNullElse(messageId, "of " + Instant.ofEpochMilli(timestampMs)) + ": " + why
+                + "; consume it at the source, or move it to another queue");
     }
 
     @Override

@@ -30,11 +30,14 @@ public enum SourceBroker {
      * Opens a queue for as long as the connection lasts.
      *
      * @param statedAttempts Artemis's max-delivery-attempts, used if the broker does not report it
+     * @param hasChosenTarget whether the user has named an existing queue for its messages
      */
-    public SourceQueue open(Connection connection, String queue, Optional<Integer> statedAttempts) throws JMSException {
+    public SourceQueue open(
+            Connection connection, String queue, Optional<Integer> statedAttempts, boolean hasChosenTarget)
+            throws JMSException {
         connection.start();
         return this == ARTEMIS
-                ? new ArtemisQueue(connection, queue, statedAttempts)
+                ? new ArtemisQueue(connection, queue, statedAttempts, hasChosenTarget)
                 : new ClassicQueue(connection, queue);
     }
 }

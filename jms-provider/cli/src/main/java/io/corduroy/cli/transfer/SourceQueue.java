@@ -13,6 +13,9 @@ public interface SourceQueue {
      */
     record Received(String id, PortableMessage message) {}
 
+    /** Throws if an interruption could make the source drop messages that cannot be looked at beforehand. */
+    default void requireSurveyed() throws JMSException {}
+
     /** Throws if later messages could overtake those that an interrupted run received. */
     void requireReturned() throws JMSException;
 
