@@ -232,6 +232,7 @@ class ConsumerMembershipTest {
     @Test
     void aNewMatchGoesOnlyToMembersThatMayConsumeIt() {
         GroupClient.enforce(partition, Map.of("user:ada", "*", "user:eve", "news"));
+        GroupClient.share(partition);
         second.via = new GroupClient(partition, "eve");
         first.subscription = new MemberSubscription(List.of(), ".*", List.of(), "");
         second.subscription = first.subscription;

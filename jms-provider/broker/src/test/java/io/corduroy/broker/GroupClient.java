@@ -52,6 +52,13 @@ final class GroupClient {
         service.rows("acl.enable", Map.of());
     }
 
+    /** Lets every user use the group, which would otherwise belong to its first one. */
+    static void share(TestPartition partition) {
+        TestClient service = new TestClient(partition, ClientInstanceId.internal(2), "", false);
+        service.attach();
+        service.rows("acl.grant", Map.of("principal", "user:*", "rights", "use-group", "on", "g"));
+    }
+
     private static TestClient attach(TestPartition partition, String user) {
         TestClient client = new TestClient(partition, "", false);
         client.user = user;

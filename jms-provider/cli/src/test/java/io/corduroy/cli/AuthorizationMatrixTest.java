@@ -43,6 +43,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -54,6 +55,10 @@ import org.apache.activemq.artemis.api.core.client.ClientSession;
 import org.apache.activemq.artemis.jms.client.ActiveMQSession;
 import org.apache.activemq.command.XATransactionId;
 import org.apache.activemq.util.IdGenerator;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.qpid.jms.JmsConnectionFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -84,6 +89,7 @@ class AuthorizationMatrixTest {
                             "amqp.address=127.0.0.1:0",
                             "artemis.address=127.0.0.1:0",
                             "websocket.address=127.0.0.1:0",
+                            "kafka.address=127.0.0.1:0",
                             "stomp.address=127.0.0.1:0"),
                     TokenIssuer.settings(issuer.port()).stream())
             .toArray(String[]::new));
@@ -195,6 +201,44 @@ class AuthorizationMatrixTest {
             });
         }
         assertThat(wrongCells).isEmpty();
+    }
+
+    @Test
+    void theGroupOfAnotherUser() throws Exception {
+        server.administer("acl assign user:first consume");
+        assertThat(commitOverKafka("first")).isEmpty();
+        Map<String, String> reset = Map.of("group", "owned", "position", "latest", "topic", "app.stream");
+
+        check("a commit", "", this::commitOverKafka);
+        check("group reset", "", user -> command(user, "group reset owned latest --topic app.stream"));
+        check("group/reset", "", user -> post(user, "group.reset", reset));
+
+        assertThat(wrongCells).isEmpty();
+        assertThat(command("consume+send", "group delete owned")).contains("belongs to another user", "use-group");
+        assertThat(command("first", "group reset owned earliest")).isEmpty();
+        assertThat(command("first", "group delete owned")).isEmpty();
+    }
+
+    private String commitOverKafka(String user) throws InterruptedException {
+        Map<String, Object> config = Map.of(
+                "bootstrap.servers",
+                server.node.kafkaAddress().orElseThrow(),
+                "security.protocol",
+                "SASL_PLAINTEXT",
+                "sasl.mechanism",
+                "PLAIN",
+                "sasl.jaas.config",
+                "org.apache.kafka.common.security.plain.PlainLoginModule required username=\"%s\" password=\"%s\";"
+                        .formatted(user, SecuredNode.PASSWORD));
+        try (Admin admin = Admin.create(config)) {
+            admin.alterConsumerGroupOffsets(
+                            "owned", Map.of(new TopicPartition("app.stream", 0), new OffsetAndMetadata(0)))
+                    .all()
+                    .get();
+            return "";
+        } catch (ExecutionException e) {
+            return e.getCause() instanceof AuthorizationException ? DENIED : e.toString();
+        }
     }
 
     @Test

@@ -13,10 +13,16 @@ import java.util.stream.Stream;
 
 /**
  * Who may use, delete and see a consumer group. A name that any {@code use-group} rule matches is reserved, and only the
- * rules on groups decide. Any other group is open to the users of its members, and to those who may read what its members
- * subscribe to. A denial is the error message, or empty if permitted.
+ * rules on groups decide. Any other group belongs to its first user, and those who may see its topics see it. A denial is the error message, or empty if permitted.
  */
 public final class GroupRules {
+    /** Whose group it is, seen from the user who asks. */
+    public enum Owner {
+        /** The user's, or not yet any user's. */
+        SELF,
+        OTHER
+    }
+
     private GroupRules() {}
 
     /** Why a user may not consume the topics that a request names. */
@@ -27,21 +33,26 @@ public final class GroupRules {
     }
 
     /** Why a user may not join, commit for or reset a group. The view needs no offsets. */
-    public static Optional<String> denialToUse(Permissions user, GroupView group, String userName) {
+    public static Optional<String> denialToUse(Permissions user, GroupView group, Owner owner, String userName) {
         if (isReserved(user, group)) {
             return user.denial(Right.USE_GROUP, group.name());
+        } else if (user.has(Right.ADMIN)) {
+            return Optional.empty();
+        } else if (owner == Owner.OTHER) {
+            return user.deny("group \"" + group.name()
+                    + "\" belongs to another user; to share it, grant each of its users use-group on that name");
         }
-        return user.has(Right.ADMIN) || admits(group, userName, topic -> user.has(Right.CONSUME, topic))
+        return admits(group, userName, topic -> user.has(Right.CONSUME, topic))
                 ? user.denial(Right.CONSUME)
                 : inUse(user, group);
     }
 
     /** Why a user may not delete a group's offsets of some topics, or the group that has them. */
     public static Optional<String> denialToDelete(
-            Permissions user, GroupView group, String userName, Collection<String> topics) {
+            Permissions user, GroupView group, Owner owner, String userName, Collection<String> topics) {
         return isReserved(user, group) || user.has(Right.DELETE_GROUP, group.name())
                 ? user.denial(Right.DELETE_GROUP, group.name())
-                : denialToUse(user, group, userName).or(() -> denialToChange(user, topics));
+                : denialToUse(user, group, owner, userName).or(() -> denialToChange(user, topics));
     }
 
     /** Why a user may not fetch a group's offsets of some topics. The view needs no offsets. */

@@ -35,12 +35,12 @@ public final class VerbRules {
             case RECOVER -> user.denial(Right.RECOVER);
             case ADMIN -> user.denial(Right.ADMIN);
             // The server checks again, once it knows the members and offsets of the group.
-            case DELETE_GROUP -> GroupRules.denialToDelete(user, group(request), "", List.of());
+            case DELETE_GROUP -> GroupRules.denialToDelete(user, group(request), GroupRules.Owner.SELF, "", List.of());
             case USE_GROUP ->
                 GroupRules.denialToChange(
                                 user,
                                 request.text(AdminArgument.ONLY_TOPIC).stream().toList())
-                        .or(() -> GroupRules.denialToUse(user, group(request), ""));
+                        .or(() -> GroupRules.denialToUse(user, group(request), GroupRules.Owner.SELF, ""));
         };
         return denial.or(() -> user.denialOfTargets(request.settings()));
     }

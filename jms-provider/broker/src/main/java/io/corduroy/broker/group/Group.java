@@ -41,7 +41,7 @@ final class Group {
     final String name;
     Membership membership;
 
-    /** Whose share of the memory the group takes, and how much; {@link GroupTable} keeps both. */
+    /** Its first user, and how much of their share of the memory it takes; {@link GroupTable} keeps both. */
     long owner;
 
     long chargedBytes;

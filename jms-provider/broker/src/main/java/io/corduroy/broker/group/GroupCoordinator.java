@@ -144,7 +144,7 @@ public final class GroupCoordinator {
             known.membership.onTimer();
             groups.keep(known);
         }
-        long user = AccessState.ownerOf(client.info.user());
+        long user = claimantOf(client, request);
         Group group = groupOrNew(request.group(), user);
         GroupError error = check(client, request, group);
         if (error == GroupError.NONE && known == null) {
@@ -163,6 +163,15 @@ public final class GroupCoordinator {
                 groups.keep(group);
             }
         }
+    }
+
+    /** An administrator who sets offsets, as when a group is moved here, leaves the group to the application. */
+    private long claimantOf(AttachedClient client, GroupRequest request) {
+        boolean isReset = request.operation() == Operation.COMMIT
+                && request.member().id().isEmpty()
+                && state.access().policy().enforced()
+                && client.access.permissions(state).has(Right.ADMIN);
+        return isReset ? UserShares.ANONYMOUS : AccessState.ownerOf(client.info.user());
     }
 
     private Group groupOrNew(String name, long owner) {
@@ -232,12 +241,16 @@ public final class GroupCoordinator {
             case LEAVE -> reply.accept(GroupResponse.of(group.membership.leave(request.member())));
             case COMMIT -> {
                 long advance = group.advanceOf(request.offsets());
-                reply.accept(GroupResponse.of(counted(client, advance, group.commit(request))));
+                GroupError error = counted(client, advance, group.commit(request));
+                if (error == GroupError.NONE && !request.offsets().isEmpty()) {
+                    groups.keepFor(group, claimantOf(client, request)); // also if it only moves offsets
+                }
+                reply.accept(GroupResponse.of(error));
             }
             case DELETE_OFFSETS -> reply.accept(GroupResponse.of(group.deleteOffsets(request.offsets())));
             case FETCH_OFFSETS -> reply.accept(GroupResponse.of("", group.viewOfOffsets()));
             case FETCH_STABLE_OFFSETS -> reply.accept(GroupResponse.of("", group.viewOfStableOffsets()));
-            case DESCRIBE -> reply.accept(GroupResponse.of("", group.description()));
+            case DESCRIBE -> reply.accept(GroupResponse.of(GroupOwner.textOf(group.owner), group.description()));
             case DELETE, LIST -> throw new IllegalStateException(request.operation() + " concerns the set of groups");
         }
     }
@@ -292,17 +305,19 @@ public final class GroupCoordinator {
             return Optional.empty();
         }
         String name = client.info.user();
+        GroupRules.Owner owner = GroupOwner.of(group.owner, name);
         GroupView members = group.membership.view();
         Set<String> topics = ConsumerProtocol.subscription(request.protocolType(), request.member());
         request.offsets().forEach(offset -> topics.add(offset.topic()));
         return switch (request.operation()) {
             case DESCRIBE -> GroupRules.denialToSee(user, group.view(), name);
             case FETCH_OFFSETS, FETCH_STABLE_OFFSETS -> GroupRules.denialToFetch(user, members, name, topics);
-            case DELETE -> GroupRules.denialToDelete(user, members, name, group.topics());
+            case DELETE -> GroupRules.denialToDelete(user, members, owner, name, group.topics());
             case DELETE_OFFSETS ->
-                GroupRules.denialToDelete(user, members, name, topics)
+                GroupRules.denialToDelete(user, members, owner, name, topics)
                         .or(() -> GroupRules.denialToChange(user, topics));
-            default -> GroupRules.denialToUse(user, members, name).or(() -> GroupRules.denialToChange(user, topics));
+            default ->
+                GroupRules.denialToUse(user, members, owner, name).or(() -> GroupRules.denialToChange(user, topics));
         };
     }
 

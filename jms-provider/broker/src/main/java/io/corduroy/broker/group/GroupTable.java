@@ -78,7 +78,7 @@ final class GroupTable {
         }
     }
 
-    /** Keeps a group that a client has made grow. If it is new or has no owner, it becomes that user's. */
+    /** Keeps a group that a client has made grow or has committed for. If it is new or has no owner, it becomes that user's. */
     void keepFor(Group group, long user) {
         boolean unowned = group.owner == UserShares.ANONYMOUS || !groups.containsKey(group.name);
         if (unowned && user != UserShares.ANONYMOUS) {

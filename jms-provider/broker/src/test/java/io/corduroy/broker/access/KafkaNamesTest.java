@@ -66,6 +66,7 @@ class KafkaNamesTest {
         Permissions bob = policy.permissionsOf(new Subject("bob", Set.of(), false));
 
         assertThat(policy.level()).isEqualTo(ClusterLevel.L2);
-        assertThat(GroupRules.denialToUse(bob, GroupView.empty("g"), "bob")).isEmpty();
+        assertThat(GroupRules.denialToUse(bob, GroupView.empty("g"), GroupRules.Owner.SELF, "bob"))
+                .isEmpty();
     }
 }

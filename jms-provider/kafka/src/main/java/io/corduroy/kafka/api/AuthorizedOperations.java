@@ -14,7 +14,9 @@ import static org.apache.kafka.common.acl.AclOperation.WRITE;
 import io.corduroy.broker.access.GroupRules;
 import io.corduroy.broker.access.Permissions;
 import io.corduroy.broker.access.Right;
+import io.corduroy.broker.group.GroupOwner;
 import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.group.GroupResponse;
 import io.corduroy.protocol.group.GroupView;
 import org.apache.kafka.common.acl.AclOperation;
 
@@ -33,11 +35,13 @@ public final class AuthorizedOperations {
     }
 
     /** For a group that the user may see. */
-    public static int ofGroup(Permissions user, GroupView group, String userName) {
+    public static int ofGroup(Permissions user, GroupResponse description, String userName) {
+        GroupView group = description.group();
+        GroupRules.Owner owner = GroupOwner.in(description, userName);
         return bits(true, DESCRIBE, DESCRIBE_CONFIGS)
-                | bits(GroupRules.denialToUse(user, group, userName).isEmpty(), READ)
+                | bits(GroupRules.denialToUse(user, group, owner, userName).isEmpty(), READ)
                 | bits(
-                        GroupRules.denialToDelete(user, group, userName, group.topics())
+                        GroupRules.denialToDelete(user, group, owner, userName, group.topics())
                                 .isEmpty(),
                         DELETE)
                 | bits(user.has(Right.ADMIN), ALTER_CONFIGS);

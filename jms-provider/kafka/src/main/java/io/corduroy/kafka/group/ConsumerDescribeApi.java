@@ -63,7 +63,7 @@ final class ConsumerDescribeApi {
                         .toList());
         return withOperations
                 ? described.setAuthorizedOperations(AuthorizedOperations.ofGroup(
-                        user, group, call.session().welcome().user()))
+                        user, response, call.session().welcome().user()))
                 : described;
     }
 

@@ -53,7 +53,7 @@ final class GroupAdminApis {
                 return withOperations
                         ? group.setAuthorizedOperations(AuthorizedOperations.ofGroup(
                                 call.session().permissions(),
-                                response.group(),
+                                response,
                                 call.session().welcome().user()))
                         : group;
             }

@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * A coordinator's response. Everything that it reports is committed.
  *
- * @param memberId of the member that joins
+ * @param memberId of the member that joins; in a description, the hash of the owner in hexadecimal, or empty
  */
 public record GroupResponse(GroupError error, String memberId, List<GroupView> groups) {
     public GroupResponse {

@@ -2,6 +2,7 @@ package io.corduroy.server.admin;
 
 import io.corduroy.broker.access.GroupRules;
 import io.corduroy.broker.access.Permissions;
+import io.corduroy.broker.group.GroupOwner;
 import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.DestinationName;
@@ -11,6 +12,7 @@ import io.corduroy.protocol.group.GroupMember;
 import io.corduroy.protocol.group.GroupOffset;
 import io.corduroy.protocol.group.GroupRequest;
 import io.corduroy.protocol.group.GroupRequest.Operation;
+import io.corduroy.protocol.group.GroupResponse;
 import io.corduroy.protocol.group.GroupView;
 import io.corduroy.server.admin.GroupQueries.Rejected;
 import io.corduroy.server.admin.GroupQueries.Share;
@@ -41,7 +43,9 @@ record GroupCommand(GroupQueries queries, AdminRequest request, Permissions user
     CompletableFuture<List<Map<String, String>>> run() {
         return switch (request.verb()) {
             case GROUP_DESCRIBE ->
-                find().thenApply(this::visible).thenCompose(queries::progress).thenApply(all -> describe(visible(all)));
+                find().thenApply(found -> visible(found.group()))
+                        .thenCompose(queries::progress)
+                        .thenApply(all -> describe(visible(all)));
             case GROUP_DELETE -> find().thenCompose(this::delete);
             case GROUP_RESET -> find().thenCompose(this::reset);
             default -> throw new IllegalArgumentException(request.verb().key() + " is not a group command");
@@ -53,14 +57,14 @@ record GroupCommand(GroupQueries queries, AdminRequest request, Permissions user
     }
 
     /** A reset for a named topic also creates a group, so that its first consumer starts there. */
-    private CompletableFuture<GroupView> find() {
+    private CompletableFuture<GroupResponse> find() {
         return queries.ask(GroupRequest.of(Operation.DESCRIBE, name())).thenApply(response -> {
             if (response.error() == GroupError.GROUP_ID_NOT_FOUND
                     && request.text(AdminArgument.ONLY_TOPIC).isPresent()) {
-                return GroupView.empty(name());
+                return GroupResponse.of("", GroupView.empty(name()));
             }
             check(response.error());
-            return response.group();
+            return response;
         });
     }
 
@@ -124,16 +128,19 @@ record GroupCommand(GroupQueries queries, AdminRequest request, Permissions user
         return rows;
     }
 
-    private CompletableFuture<List<Map<String, String>>> delete(GroupView group) {
-        deny(GroupRules.denialToDelete(user, group, userName, group.topics()));
+    private CompletableFuture<List<Map<String, String>>> delete(GroupResponse found) {
+        GroupView group = found.group();
+        deny(GroupRules.denialToDelete(user, group, GroupOwner.in(found, userName), userName, group.topics()));
         return change(GroupRequest.of(Operation.DELETE, name()), List.of());
     }
 
-    private CompletableFuture<List<Map<String, String>>> reset(GroupView group) {
+    private CompletableFuture<List<Map<String, String>>> reset(GroupResponse found) {
+        GroupView group = found.group();
         Set<String> topics = request.text(AdminArgument.ONLY_TOPIC)
                 .map(Set::of)
                 .orElseGet(() -> visible(group).topics());
-        deny(GroupRules.denialToUse(user, group, userName).or(() -> GroupRules.denialToChange(user, topics)));
+        deny(GroupRules.denialToUse(user, group, GroupOwner.in(found, userName), userName)
+                .or(() -> GroupRules.denialToChange(user, topics)));
         return GroupQueries.concat(topics, topic -> queries.shares(topic, request.required(AdminArgument.POSITION)))
                 .thenCompose(shares -> commit(group, shares));
     }
