@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import io.corduroy.client.AdminConnection;
 import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.harness.Await;
 import io.corduroy.harness.StompClient;
+import io.corduroy.protocol.AdminVerb;
 import io.corduroy.server.login.Users;
 import jakarta.jms.Connection;
 import jakarta.jms.ConnectionFactory;
@@ -34,6 +36,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
@@ -201,6 +204,31 @@ class StoredUsersTest {
                 nodes.must("user enable shop");
                 senderOf(nodes.connect("shop", "secret")).send();
             }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"of-user,admin", "address,127.0.0.1"})
+    void closingAllConnectionsSparesTheCaller(String argument, String value) throws Exception {
+        try (UserNodes nodes = new UserNodes(directory, 1)) {
+            nodes.must("user add shop --generate"); // the cluster now has a key for proofs
+            AdminConnection caller = (AdminConnection) nodes.connect("admin", "admin");
+            CompletableFuture<JMSException> callersEnd = new CompletableFuture<>();
+            caller.setExceptionListener(callersEnd::complete);
+            Sender stays = senderOf(caller);
+            Connection other = nodes.connect("admin", "admin");
+            CompletableFuture<JMSException> end = new CompletableFuture<>();
+            other.setExceptionListener(end::complete);
+            senderOf(other).send();
+
+            assertThat(caller.administer(AdminVerb.CONNECTION_CLOSE_ALL, Map.of(argument, value)))
+                    .isNotEmpty();
+
+            assertThat(end.get()).hasMessageContaining("administrator");
+            assertThat(Await.atMost(2_500, callersEnd::isDone))
+                    .as("the node reviews the logins once a second")
+                    .isFalse();
+            stays.send();
         }
     }
 

@@ -26,8 +26,14 @@ public interface AdminAuthorizer {
      *
      * @param identity the authenticated user and their groups
      * @param peer the remote address, empty if unknown
+     * @param connection the ID of the client connection, empty for other sources
      */
-    record Caller(Source source, Identity identity, String peer) {
+    record Caller(Source source, Identity identity, String peer, String connection) {
+        /** A caller without a client connection. */
+        public Caller(Source source, Identity identity, String peer) {
+            this(source, identity, peer, "");
+        }
+
         /** A caller without groups. */
         public Caller(Source source, String user, String peer) {
             this(source, Identity.of(user), peer);

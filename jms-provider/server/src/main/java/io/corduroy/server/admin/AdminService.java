@@ -301,7 +301,7 @@ public final class AdminService implements AdminEndpoint {
             GroupQueries.run(
                     clients, queries -> new GroupCommand(queries, request, user, caller.user()).run(), completion);
         } else if (request.verb().isOfConnections()) {
-            new ConnectionCommand(clients, nodeQueries, logins, worker).run(request, completion);
+            new ConnectionCommand(clients, nodeQueries, logins, directory, worker, caller).run(request, completion);
         } else if (request.verb().route() == VerbSpec.Route.MERGED_LIST) {
             clients.run(operation -> operation.collect(request), completion);
         } else if (request.verb() == AdminVerb.TOPIC_DELETE
@@ -324,6 +324,10 @@ public final class AdminService implements AdminEndpoint {
     }
 
     private static AdminAuthorizer.Caller callerOf(ClientLogin client) {
-        return new AdminAuthorizer.Caller(AdminAuthorizer.Source.CLIENT, client.identity(), client.peer());
+        return new AdminAuthorizer.Caller(
+                AdminAuthorizer.Source.CLIENT,
+                client.identity(),
+                client.peer(),
+                client.instance().toString());
     }
 }

@@ -9,6 +9,7 @@ import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.ErrorCode;
+import io.corduroy.server.login.UserDirectory;
 import io.corduroy.server.login.Users;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +21,13 @@ import java.util.function.Consumer;
  * Lists or closes connections, or lists producers, in the whole cluster. The nodes know every open connection, even an idle one; the partitions know
  * what a client holds, even while it reconnects.
  */
-record ConnectionCommand(InternalClients clients, NodeQueries queries, ClusterLogins logins, AdminWorker worker) {
+record ConnectionCommand(
+        InternalClients clients,
+        NodeQueries queries,
+        ClusterLogins logins,
+        Optional<UserDirectory> directory,
+        AdminWorker worker,
+        AdminAuthorizer.Caller caller) {
     void run(AdminRequest request, Completion<List<Map<String, String>>> completion) {
         if (request.verb() == AdminVerb.CONNECTION_CLOSE_ALL) {
             closeAll(request, completion);
@@ -77,6 +84,7 @@ record ConnectionCommand(InternalClients clients, NodeQueries queries, ClusterLo
         AdminRequest list = new AdminRequest(AdminVerb.CONNECTION_LIST, Map.of());
         Consumer<List<Map<String, String>>> select = rows -> {
             List<Map<String, String>> chosen = ListRows.merge(list, rows).stream()
+                    .filter(row -> !caller.connection().equals(row.get(AdminColumn.CONNECTION.key())))
                     .filter(row -> user.isEmpty() || user.get().equals(row.get(AdminColumn.USER.key())))
                     .filter(row -> address.isEmpty() || isFrom(row, address.get()))
                     .toList();
@@ -86,11 +94,10 @@ record ConnectionCommand(InternalClients clients, NodeQueries queries, ClusterLo
             if (request.flag(AdminArgument.DRY_RUN)) {
                 completion.onDone(chosen);
             } else if (address.isEmpty()) { // first, so that it does not end the connections that replace them
-                revoke(
-                        user.filter(Users::mayBeName).map(LoginTable::ofUser).stream()
-                                .toList(),
-                        completion,
-                        done -> closeEach(ids, 0, completion.after(closed -> completion.onDone(chosen))));
+                revokeUser(
+                        user.orElseThrow(),
+                        completion.after(
+                                done -> closeEach(ids, 0, completion.after(closed -> completion.onDone(chosen)))));
             } else {
                 closeEach(
                         ids,
@@ -102,6 +109,25 @@ record ConnectionCommand(InternalClients clients, NodeQueries queries, ClusterLo
             }
         };
         askAll(list, worker.completion(select, completion::onFailed));
+    }
+
+    /** Voids all logins of a user, except that the caller's connection stays open. */
+    private void revokeUser(String user, Completion<List<Map<String, String>>> completion) {
+        List<String> subjects = Users.mayBeName(user) ? List.of(LoginTable.ofUser(user)) : List.of();
+        UserDirectory users = directory.orElse(null);
+        if (users == null || caller.connection().isEmpty() || !user.equals(caller.user())) {
+            revoke(subjects, completion, completion::onDone);
+            return;
+        }
+        users.spare(user, caller.connection(), Long.MAX_VALUE); // the version of the revocation is not known yet
+        Consumer<Runnable> settle = then -> logins.refresh().thenRun(() -> {
+            users.spare(user, caller.connection(), logins.policy().version());
+            then.run();
+        });
+        Completion<List<Map<String, String>>> settling = Completion.of(
+                rows -> settle.accept(() -> completion.onDone(rows)),
+                failure -> settle.accept(() -> completion.onFailed(failure)));
+        revoke(subjects, settling, settling::onDone);
     }
 
     private static boolean isFrom(Map<String, String> row, String address) {

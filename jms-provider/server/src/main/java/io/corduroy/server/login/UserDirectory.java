@@ -11,6 +11,11 @@ import java.util.function.Supplier;
 
 /** The users of a node's file and those that its cluster stores, and whether their logins still hold. The file wins. Any thread. */
 public final class UserDirectory {
+    private record Spared(String connection, long version) {}
+
+    /** By user, the administrator's connection that has last closed all others. */
+    private final Map<String, Spared> spared = new ConcurrentHashMap<>();
+
     private final UsersFile file;
     private final ScramKeys dummyKeys = ScramKeys.unmatchable(new SecureRandom());
     private volatile StoredLogins cluster = StoredLogins.NONE;
@@ -119,8 +124,16 @@ public final class UserDirectory {
         if (!exists && (grant.isPresent() || accountOf(user).isPresent())) {
             return Optional.of("the user was removed or disabled");
         }
-        return grant.filter(held -> cluster.policy().logins().revokes(user, connection, held.version()))
+        Spared exempt = spared.get(user);
+        long since = exempt != null && exempt.connection().equals(connection) ? exempt.version() : 0;
+        return grant.filter(
+                        held -> cluster.policy().logins().revokes(user, connection, Math.max(since, held.version())))
                 .map(revoked -> "the user was removed or disabled, or an administrator has closed the connection");
+    }
+
+    /** Keeps one open connection of a user through the revocations up to a version of the policy. Its proof is still void. */
+    public void spare(String user, String connection, long version) {
+        spared.put(user, new Spared(connection, version));
     }
 
     /** A proof of a login, for its connection; empty while the cluster has no key. */
