@@ -1,6 +1,9 @@
 package io.corduroy.cli.brokerconfig;
 
+import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.DestinationSettings;
+import io.corduroy.protocol.DestinationType;
+import io.corduroy.protocol.SettingTable;
 import io.corduroy.server.config.ConfigException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -82,6 +85,7 @@ final class DestinationRules {
         regions.forEach((kind, rules) -> {
             for (int i = rules.size() - 1; i >= 0; i--) {
                 Map<String, String> own = differences(rules.get(i), rules.subList(0, i), defaults);
+                own.keySet().retainAll(keysOf(kind));
                 if (!own.isEmpty()) {
                     listed.append(
                             "  - match: " + Target.quote(rules.get(i).region.match(kind)) + "\n" + lines("    ", own));
@@ -89,6 +93,18 @@ final class DestinationRules {
             }
         });
         return lines(Target.DEFAULTS, defaults) + (listed.isEmpty() ? "" : "destinations.rules:\n" + listed);
+    }
+
+    /** The settings that a rule for queues or for topics can have. */
+    private static List<String> keysOf(String kind) {
+        List<DestinationType> types = kind.equals("queue")
+                ? List.of(DestinationType.QUEUE)
+                : List.of(DestinationType.TOPIC, DestinationType.STREAM);
+        return Stream.of(DestinationSetting.values())
+                .filter(setting -> types.stream()
+                        .anyMatch(type -> SettingTable.effectOf(setting, type) == SettingTable.Effect.APPLIES))
+                .map(DestinationSetting::key)
+                .toList();
     }
 
     /** The settings in which a region differs from any of those that surround it most closely. */

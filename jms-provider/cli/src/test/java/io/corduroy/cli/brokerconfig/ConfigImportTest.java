@@ -632,4 +632,14 @@ class ConfigImportTest {
 
         assertThat(definitions(convert())).contains("\"grüße\"");
     }
+
+    @Test
+    void theStockPolicyForSlowSubscribersGivesQueuesNoRule() {
+        ConfigImport result = classic("""
+                <destinationPolicy><policyMap><policyEntries><policyEntry topic='>'>
+                  <pendingMessageLimitStrategy><constantPendingMessageLimitStrategy limit='1000'/></pendingMessageLimitStrategy>
+                </policyEntry></policyEntries></policyMap></destinationPolicy>""");
+
+        assertThat(yaml(result)).contains("non-durable=33767:drop-oldest").doesNotContain("queue:*");
+    }
 }
