@@ -3,6 +3,7 @@ package io.corduroy.client.large;
 import io.corduroy.client.error.JmsExceptions;
 import io.corduroy.transport.Log;
 import jakarta.jms.JMSException;
+import java.io.File;
 import java.io.IOException;
 import java.lang.ref.PhantomReference;
 import java.lang.ref.WeakReference;
@@ -10,6 +11,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,9 +21,14 @@ import org.jspecify.annotations.Nullable;
  * its file. Files put no pressure on the heap, so this class asks for a collection, as the JDK does for direct buffers.
  */
 final class BodySpace {
-    static final BodySpace OF_PROCESS = new BodySpace();
+    static final BodySpace OF_PROCESS = new BodySpace(BodySpace::usableBytes);
 
     private static final Log LOG = Log.of(BodySpace.class);
+
+    /** Finished bodies take at most this part of the directory's room, which other programs need too. */
+    private static final int ROOM_PART = 16;
+
+    private final LongSupplier usableBytes;
 
     // Guarded by this
     private final List<OpenFile> files = new ArrayList<>();
@@ -37,7 +44,15 @@ final class BodySpace {
     /** An attempt can cost a collection or part of a download, so bodies of this size get none for a while. */
     private record Refusal(long bytes, Throwable cause, long untilNs) {}
 
-    private BodySpace() {}
+    /** @param usableBytes the free space of the temporary directory */
+    BodySpace(LongSupplier usableBytes) {
+        this.usableBytes = usableBytes;
+    }
+
+    private static long usableBytes() {
+        File directory = new File(System.getProperty("java.io.tmpdir", ""));
+        return directory.getTotalSpace() > 0 ? directory.getUsableSpace() : Long.MAX_VALUE; // some report no sizes
+    }
 
     /** Throws if a body of at most this size has just found no room in the same place. */
     void requireNotRefused(long bytes, boolean toFile) throws JMSException {
@@ -49,7 +64,10 @@ final class BodySpace {
 
     synchronized BodyFile newFile(long bytes) throws IOException {
         closeUnreachable();
-        if (uncollectedBytes() > Runtime.getRuntime().totalMemory() / 4) { // a larger heap costs more to collect
+        long mostBytes = Math.min(
+                Runtime.getRuntime().totalMemory() / 4, // a larger heap costs more to collect
+                Math.max(0, usableBytes.getAsLong() - bytes) / ROOM_PART);
+        if (uncollectedBytes() > mostBytes) {
             collect();
         }
         BodyFile file;
@@ -94,6 +112,11 @@ final class BodySpace {
     private static boolean fitsHeap(long bytes) {
         Runtime heap = Runtime.getRuntime();
         return bytes <= (heap.maxMemory() - heap.totalMemory() + heap.freeMemory()) / 2;
+    }
+
+    /** What the files take that are still open. */
+    synchronized long openBytes() {
+        return files.stream().mapToLong(OpenFile::bytes).sum();
     }
 
     private long uncollectedBytes() {
