@@ -150,8 +150,8 @@ final class AdminCommands {
         if (verb == AdminVerb.CLUSTER_GROW) {
             spec.addOption(GrowthNotice.option());
         }
-        if (RewindPrompt.isFor(verb)) {
-            spec.addOption(RewindPrompt.option());
+        if (RewindPrompt.isFor(verb) || verb == AdminVerb.CLUSTER_GROW) {
+            spec.addOption(Confirmation.option());
         }
         List<AdminArgument> required = verb.required();
         for (int i = 0; i < required.size(); i++) {

@@ -13,7 +13,7 @@ import java.util.Map;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** Says on standard error what {@code cluster grow} is about to do. It asks nothing, because scripts run the command. */
+/** Says on standard error what {@code cluster grow} is about to do, and asks, because it cannot be undone. */
 final class GrowthNotice {
     private static final String DRY_RUN = "--dry-run";
 
@@ -63,6 +63,9 @@ final class GrowthNotice {
             err.println("Nothing was changed.");
         }
         err.flush();
+        if (total > count && !dryRun && !Confirmation.isGiven(spec)) {
+            Confirmation.ask("the log partitions cannot be removed again", "grow");
+        }
         return !dryRun;
     }
 }

@@ -398,7 +398,7 @@ class ClusterAtRestTest {
     @Tag("full")
     void addedPartitionsSurviveFoundingBackupAndRecovery() throws Exception {
         start(standalone(1));
-        succeed("cluster grow 3", "queue create third --layout 3");
+        succeed("cluster grow 3 --yes", "queue create third --layout 3");
         send("third", 5);
         stop(1);
         assertThat(run("cluster", "found", "--data", data(1).toString()).status())
@@ -409,7 +409,7 @@ class ClusterAtRestTest {
         join(2);
         join(3);
         stop(3); // it misses the second growth
-        succeed("cluster replication-factor 2 --force", "cluster grow 4", "queue create fourth --layout 4");
+        succeed("cluster replication-factor 2 --force", "cluster grow 4 --yes", "queue create fourth --layout 4");
         send("fourth", 5);
         CommandRun backup = run("backup", "grown", "--url", "corduroy://127.0.0.1:" + clientPorts.get(0));
         assertThat(backup.status()).as(backup.err()).isZero();

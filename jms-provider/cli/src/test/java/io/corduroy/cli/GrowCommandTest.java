@@ -53,7 +53,7 @@ class GrowCommandTest {
             Session open = server.connect("admin", "").createSession(Session.SESSION_TRANSACTED);
             open.createProducer(open.createQueue("old")).send(open.createTextMessage("during"));
 
-            server.administer("cluster grow 2", "cluster grow 2", "queue create placed --layout 2");
+            server.administer("cluster grow 2 --yes", "cluster grow 2 --yes", "queue create placed --layout 2");
             open.createProducer(open.createQueue("placed")).send(open.createTextMessage("after"));
             open.commit();
             server.administer("backup grown");
@@ -79,13 +79,17 @@ class GrowCommandTest {
             assertThat(server.run("admin", "cluster grow 5 --dry-run").err())
                     .contains("from 1 to 5", "rules out", "Nothing was changed");
 
-            CommandRun grown = server.run("admin", "cluster grow 2");
+            CommandRun unconfirmed = server.run("admin", "cluster grow 2");
+            assertThat(unconfirmed.status()).isEqualTo(ExitCode.USAGE);
+            assertThat(unconfirmed.err()).contains("cannot be undone", "nothing was changed", "--yes");
+
+            CommandRun grown = server.run("admin", "cluster grow 2 --yes");
 
             assertThat(grown.status()).isZero();
             assertThat(grown.out()).isEmpty();
             assertThat(grown.err()).contains("from 1 to 2", "stay on log partition 1", "rules out");
             assertThat(server.run("admin", "cluster grow 2").err()).isEmpty();
-            assertThat(server.run("admin", "cluster grow 3").err())
+            assertThat(server.run("admin", "cluster grow 3 --yes").err())
                     .contains("from 2 to 3")
                     .doesNotContain("rules out");
         }
@@ -98,7 +102,7 @@ class GrowCommandTest {
             rule = server.run("admin", "cluster grow 5 --dry-run").err().replaceAll("(?m)^\\S.*\\R", "");
         }
         try (SecuredNode server = new SecuredNode(NodeConfig.parse("rule", rule), "node.partitions=1")) {
-            server.administer("message send old --text before", "cluster grow 5");
+            server.administer("message send old --text before", "cluster grow 5 --yes");
             AdminConnection connection = (AdminConnection) server.connect("admin", "");
             Session session = connection.createSession();
             for (int i = 0; i < 10; i++) {
@@ -139,7 +143,7 @@ class GrowCommandTest {
             XAResource recovery = recovering.createXASession().getXAResource();
             assertThat(recovery.recover(XAResource.TMSTARTRSCAN | XAResource.TMENDRSCAN))
                     .isEmpty();
-            server.administer("cluster grow 2", "queue create placed --layout 2");
+            server.administer("cluster grow 2 --yes", "queue create placed --layout 2");
             try (XAConnection working = connectXa(server)) {
                 XASession session = working.createXASession();
                 session.getXAResource().start(new TestXid(), XAResource.TMNOFLAGS);
@@ -162,7 +166,7 @@ class GrowCommandTest {
             Session session = server.connect("admin", "?routing=true").createSession();
             MessageConsumer consumer = session.createSharedDurableConsumer(session.createTopic("news.>"), "all");
 
-            server.administer("cluster grow 2", "topic create news.late --stream=true --layout 2");
+            server.administer("cluster grow 2 --yes", "topic create news.late --stream=true --layout 2");
             session.createProducer(session.createTopic("news.late")).send(session.createTextMessage("hello"));
 
             assertThat(consumer.receive(20_000).getBody(String.class)).isEqualTo("hello");

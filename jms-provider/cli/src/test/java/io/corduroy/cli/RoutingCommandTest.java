@@ -103,7 +103,7 @@ class RoutingCommandTest {
                     .close();
 
             server.administer(
-                    "cluster grow 3",
+                    "cluster grow 3 --yes",
                     "topic create VirtualTopic.placed --layout 3",
                     "topic create VirtualTopic.stream --stream true --layout 2,2,3");
             session.createConsumer(session.createQueue("Consumer.B.VirtualTopic.stream"))

@@ -99,7 +99,7 @@ class GrowingClusterTest {
                 await(
                         () -> column(first, AdminVerb.CLUSTER_STATUS, AdminColumn.NODE),
                         List.of("1", "2", "3", "4", "5"));
-                corduroy(url, "cluster", "grow", "6");
+                corduroy(url, "cluster", "grow", "6", "--yes");
                 corduroy(url, "queue", "create", "added", "--partitions", "3", "--layout", "4,5,6");
                 try (Workload onAdded = load(url, "added", added)) {
                     work(added, 300);
