@@ -63,6 +63,15 @@ class ForeignSyntaxTest {
         assertThat(subscriber.receiveBody(String.class, WAIT_MS)).isEqualTo("a");
     }
 
+    @Test
+    void aWildcardQueueThatWouldLeaveAnotherToFillUpIsRefused() {
+        String prefix = "Consumer." + name + ".VirtualTopic.";
+        ours.createConsumer(ours.createQueue(prefix + "orders")).close();
+
+        assertThatThrownBy(() -> ours.createConsumer(ours.createQueue(prefix + ">")))
+                .hasMessageContaining("corduroy queue delete");
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {

@@ -12,11 +12,8 @@ import java.util.Optional;
  * On Classic, a consumer of {@code Consumer.A.VirtualTopic.>} reads all queues that match. Here that is one further queue, so
  * before it is created, this looks for matching queues that would be left without a consumer.
  */
-record CoveredQueues(BrokerCatalog catalog, NameRules rules) {
-    /**
-     * A server's remote client is refused, even if the queue is empty: messages may be on their way, and it keeps filling. Programs
-     * of Corduroy's client only get a warning.
-     */
+record CoveredQueues(BrokerCatalog catalog) {
+    /** The name is refused even if that queue is empty: messages may be on their way, and it keeps filling. */
     void check(DestinationName name, Completion<?> failed, Runnable next) {
         Optional<TopicPattern> pattern = ForeignName.virtualQueue(name).flatMap(own -> TopicPattern.of(own.topic()));
         if (pattern.isEmpty()) {
@@ -35,7 +32,7 @@ record CoveredQueues(BrokerCatalog catalog, NameRules rules) {
                     if (other.startsWith(consumer)
                             && pattern.get().matches(other.substring(consumer.length()))
                             && BrokerCatalog.cell(row, AdminColumn.CONSUMERS).equals("0")) {
-                        report(name, other, BrokerCatalog.cell(row, AdminColumn.MESSAGES));
+                        throw refusal(name, other, BrokerCatalog.cell(row, AdminColumn.MESSAGES));
                     }
                 }
                 next.run();
@@ -44,12 +41,9 @@ record CoveredQueues(BrokerCatalog catalog, NameRules rules) {
         catalog.exists(name, exists);
     }
 
-    private void report(DestinationName name, String other, String messages) throws InvalidNameException {
-        String problem = "is a queue of its own, and does not read queue \"" + other + "\", which has " + messages
-                + " messages and no consumer; consume them, and run \"corduroy queue delete\" on that queue";
-        if (!rules.trusted()) {
-            throw new InvalidNameException(name + " " + problem);
-        }
-        NameProblems.warn(name, problem);
+    private static InvalidNameException refusal(DestinationName name, String other, String messages) {
+        return new InvalidNameException(
+                name + " is a queue of its own, and does not read queue \"" + other + "\", which has " + messages
+                        + " messages and no consumer; consume them, and run \"corduroy queue delete\" on that queue");
     }
 }

@@ -274,7 +274,7 @@ public final class Names {
             catalog.requireRouting(requested.name(), opened, () -> reopener.accept(target, opened));
         } else if (rules.interprets()) {
             Runnable bind = () -> bindings.ensure(target.name(), completion, () -> reopener.accept(target, completion));
-            new CoveredQueues(catalog, rules).check(target.name(), completion, bind);
+            new CoveredQueues(catalog).check(target.name(), completion, bind);
         } else {
             reopener.accept(target, completion);
         }
