@@ -88,6 +88,7 @@ class AuthorizationMatrixTest {
                             "openwire.address=127.0.0.1:0",
                             "amqp.address=127.0.0.1:0",
                             "artemis.address=127.0.0.1:0",
+                            "gateway.default-kinds=topic:app.unrouted.*",
                             "websocket.address=127.0.0.1:0",
                             "kafka.address=127.0.0.1:0",
                             "stomp.address=127.0.0.1:0"),

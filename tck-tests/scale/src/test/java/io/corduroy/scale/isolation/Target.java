@@ -58,6 +58,7 @@ final class Target implements AutoCloseable {
         options.addAll(List.of("--set", "amqp.address=" + HOST + ":" + amqpPort));
         options.addAll(List.of("--set", "stomp.address=" + HOST + ":" + stompPort + "," + HOST + ":" + sharedPort));
         options.addAll(List.of("--set", "artemis.address=" + HOST + ":" + artemisPort));
+        options.addAll(List.of("--set", "gateway.default-kinds=topic:unrouted*"));
         options.addAll(List.of("--set", "websocket.address=" + HOST + ":" + sharedPort));
         settings.forEach(setting -> options.addAll(List.of("--set", setting)));
         List<String> jvmOptions = new ArrayList<>(JVM_OPTIONS);
