@@ -5,6 +5,8 @@ import io.corduroy.transport.ReloadingTls;
 import io.corduroy.transport.SharedSecret;
 import io.corduroy.transport.TlsOptions;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.net.Socket;
 import java.util.Optional;
 import javax.net.ssl.SSLHandshakeException;
@@ -28,21 +30,25 @@ final class PeerHandshake {
         secret = links.secret();
     }
 
+    /** What a connection reads and writes after the handshake. */
+    record Streams(InputStream in, OutputStream out) {}
+
     /**
      * Authenticates the peer, or throws.
      *
      * @param socket connected and unused
      * @param connects whether this end opened the connection
-     * @return the socket to use from now on: the same one, or a TLS socket on top of it
      */
-    Socket authenticate(Socket socket, boolean connects) throws IOException {
+    Streams authenticate(Socket socket, boolean connects) throws IOException {
         socket.setSoTimeout(READ_TIMEOUT_MS);
         Socket passed = tls.isPresent() ? secured(tls.get().context().getSocketFactory(), socket, connects) : socket;
+        InputStream in = passed.getInputStream();
+        OutputStream out = passed.getOutputStream();
         if (secret.isPresent()) {
-            secret.get().exchange(passed.getInputStream(), passed.getOutputStream(), connects);
+            in = secret.get().exchange(in, out, connects);
         }
         socket.setSoTimeout(0);
-        return passed;
+        return new Streams(in, out);
     }
 
     private static Socket secured(SSLSocketFactory factory, Socket socket, boolean connects) throws IOException {

@@ -36,10 +36,9 @@ final class PeerSocket extends Socket {
     }
 
     void handshake(boolean connects) throws IOException {
-        Socket passed = all.handshake().authenticate(this, connects);
-        OutputStream speaking = passed.getOutputStream();
-        in = new Hearing(passed.getInputStream());
-        out = speaking;
+        PeerHandshake.Streams passed = all.handshake().authenticate(this, connects);
+        in = new Hearing(passed.in());
+        out = passed.out();
     }
 
     @Override

@@ -33,6 +33,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.LoggerFactory;
 
 /** Who sees whom where nodes have to show who they are. */
@@ -104,6 +106,19 @@ class PeerHandshakeTest {
         } while (!line.contains(said));
         assertThat(alone).containsExactly(List.of(3));
         assertThat(views).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"NONE, OFF", "OFF, NONE", "OFF, OPTIONAL", "OPTIONAL, OFF", "OPTIONAL, REQUIRED", "REQUIRED, OPTIONAL"})
+    void nodesOneStepApartOnTheWayToASecretSeeEachOther(String first, String second) throws Exception {
+        nodes.join(LoopbackNodes.impatient(nodes.config(1, step(first))), view -> {}, 1_000);
+        nodes.join(nodes.config(2, step(second)), views::add, 1_000);
+
+        awaitCommonView();
+    }
+
+    private static LinkOptions step(String use) {
+        return use.equals("NONE") ? OPEN : OPEN.withSecret(new SharedSecret("known", SharedSecret.Use.valueOf(use)));
     }
 
     @Test

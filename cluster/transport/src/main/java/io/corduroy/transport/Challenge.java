@@ -39,6 +39,10 @@ final class Challenge {
         this.ownRandom = random;
     }
 
+    static boolean beginsWith(byte first) {
+        return first == GREETING.charAt(0);
+    }
+
     /** The first bytes to send. */
     byte[] opening() {
         return ByteBuffer.allocate(Next.GREETING.lengthBytes + RANDOM_BYTES)

@@ -16,8 +16,14 @@ final class SecretHandler extends ByteToMessageDecoder {
     private final Challenge challenge;
     private final boolean afterTls;
 
-    SecretHandler(Challenge challenge, boolean afterTls) {
-        this.challenge = challenge;
+    /** Whether the peer's first byte is still to show if it wants the handshake. */
+    private boolean undecided;
+
+    private boolean passed;
+
+    SecretHandler(SharedSecret secret, boolean connects, boolean afterTls) {
+        this.challenge = secret.begin(connects);
+        this.undecided = secret.leavesChoiceToPeer(connects);
         this.afterTls = afterTls;
     }
 
@@ -25,14 +31,14 @@ final class SecretHandler extends ByteToMessageDecoder {
     public void channelActive(ChannelHandlerContext ctx) {
         ctx.fireChannelActive();
         if (!afterTls) {
-            say(ctx, challenge.opening());
+            open(ctx);
         }
     }
 
     @Override
     public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
         if (event instanceof SslHandshakeCompletionEvent tls && tls.isSuccess()) {
-            say(ctx, challenge.opening());
+            open(ctx);
         } else if (event instanceof SslCloseCompletionEvent) { // TLS close_notify precedes the TCP close
             ctx.fireExceptionCaught(StrangerException.hungUp());
         } else {
@@ -42,6 +48,14 @@ final class SecretHandler extends ByteToMessageDecoder {
 
     @Override
     protected void decode(ChannelHandlerContext ctx, ByteBuf in, List<Object> out) throws StrangerException {
+        if (undecided) {
+            undecided = false;
+            if (!Challenge.beginsWith(in.getByte(in.readerIndex()))) {
+                pass(ctx);
+                return;
+            }
+            open(ctx);
+        }
         if (in.readableBytes() < challenge.nextBytes()) {
             return;
         }
@@ -49,14 +63,25 @@ final class SecretHandler extends ByteToMessageDecoder {
         in.readBytes(heard);
         say(ctx, challenge.respond(heard));
         if (challenge.isPassed()) {
-            ctx.fireUserEventTriggered(PASSED);
-            ctx.pipeline().remove(this); // forwards any buffered input
+            pass(ctx);
         }
+    }
+
+    private void open(ChannelHandlerContext ctx) {
+        if (!undecided) {
+            say(ctx, challenge.opening());
+        }
+    }
+
+    private void pass(ChannelHandlerContext ctx) {
+        passed = true;
+        ctx.fireUserEventTriggered(PASSED);
+        ctx.pipeline().remove(this); // forwards any buffered input
     }
 
     @Override
     public void channelInactive(ChannelHandlerContext ctx) throws Exception {
-        if (!challenge.isPassed()) {
+        if (!passed) {
             ctx.fireExceptionCaught(StrangerException.hungUp());
         }
         super.channelInactive(ctx);

@@ -10,6 +10,7 @@ import io.netty.handler.ssl.SslHandler;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import javax.net.ssl.SSLParameters;
 import org.jspecify.annotations.Nullable;
@@ -199,10 +200,10 @@ public final class TcpTransport<F> {
             tls.setHandshakeTimeoutMillis(Math.max(options.connectTimeoutMs(), tlsTimeoutMs));
             socket.pipeline().addLast(tls);
         }
-        options.secret()
-                .ifPresent(secret -> socket.pipeline().addLast(new SecretHandler(secret.begin(connects), tls != null)));
+        Optional<SharedSecret> secret = options.secret().filter(each -> each.guards(connects));
+        secret.ifPresent(each -> socket.pipeline().addLast(new SecretHandler(each, connects, tls != null)));
         socket.pipeline()
-                .addLast(new SocketEvents(link, tls != null || options.secret().isPresent())
+                .addLast(new SocketEvents(link, tls != null || secret.isPresent())
                         .hosting(connects ? null : guest)
                         .choosing(chooser)
                         .selectingGuest(connects && guestSockets != null));
