@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  *   new CorduroyConnectionFactory("corduroy://host:9750,host2:9750?prefetch=10")
- *   new CorduroyConnectionFactory("corduroy+ssl://host:9751?tls.trustStore=trust.p12")
+ *   new CorduroyConnectionFactory("corduroy+ssl://host:9750?tls.trustStore=trust.p12")
  *   new CorduroyConnectionFactory("corduroy:embedded:/var/lib/app/messages")
  *   new CorduroyConnectionFactory("corduroy:embedded:")
  * </pre>
@@ -169,7 +169,7 @@ public class CorduroyConnectionFactory extends CorduroyMigrationSetters
             parsed = BrokerUrl.parse(url);
             merged.putAll(parsed.options());
             merged.putAll(optionsOfSetters());
-            parsed.warnOfUnusedTls(url, merged);
+            parsed.requireTlsIfConfigured(url, merged);
             all = ClientOptions.of(merged);
             all.warnOfSpelling();
             tokens = OAuthOptions.tokensOf(merged, tokenProvider).orElse(null);

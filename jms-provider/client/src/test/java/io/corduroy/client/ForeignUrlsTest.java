@@ -157,8 +157,16 @@ class ForeignUrlsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"tcp://a:1?trustStorePath=t", "corduroy://a?tls.trustStore=t"})
-    void aStoreAloneDoesNotAskForTls(String url) {
-        assertThat(BrokerUrl.parse(url).scheme()).isEqualTo(BrokerUrl.Scheme.TCP);
+    @ValueSource(
+            strings = {
+                "tcp://a:1?trustStorePath=t",
+                "failover:(tcp://a:1)?jms.keyStore=k",
+                "corduroy://a?tls.trustStore=t",
+                "corduroy://a?tls.trustedCertificates=t",
+                "corduroy://a?tls.keyStorePassword=t",
+                "corduroy://a?tls.verifyHostName=true"
+            })
+    void tlsOptionsInAPlaintextUrlAreRefused(String url) {
+        assertThatThrownBy(() -> BrokerUrl.parse(url)).hasMessageContainingAll("plaintext", "corduroy+ssl://");
     }
 }

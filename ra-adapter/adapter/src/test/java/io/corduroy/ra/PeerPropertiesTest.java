@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.corduroy.client.CorduroyQueue;
 import io.corduroy.client.CorduroyTopic;
 import io.corduroy.ra.inbound.CorduroyActivationSpec;
+import io.corduroy.transport.LocalPorts;
 import jakarta.transaction.TransactionManager;
 import java.lang.management.ManagementFactory;
 import java.lang.reflect.Proxy;
@@ -72,6 +73,14 @@ class PeerPropertiesTest extends DeployedBeans {
         deploy("destination=jobs", QUEUE, property);
 
         assertThat(next()).isEqualTo("job");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"trustStore=t.jks", "sslCipherSuite=any", "connectionParameters=host=a;sslEnabled=true"})
+    void aBeanThatAsksForTlsDoesNotConnectInPlaintext(String property) throws Exception {
+        deploy("destination=jobs", QUEUE, "url=corduroy://127.0.0.1:" + LocalPorts.reserve(), property);
+
+        assertThat(awaitLog("corduroy://127.0.0.1")).contains("asks for TLS", "corduroy+ssl://");
     }
 
     @Test

@@ -4,9 +4,6 @@ import static io.corduroy.conformance.Broker.text;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.client.jndi.CorduroyInitialContextFactory;
 import io.corduroy.server.Node;
@@ -40,7 +37,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.slf4j.LoggerFactory;
 
 /** Configuration and code from ActiveMQ Classic and Artemis, against a plaintext server with several partitions. */
 class MigratedApplicationTest {
@@ -115,27 +111,23 @@ class MigratedApplicationTest {
     }
 
     @Test
-    void aTlsSetterOnAPlaintextUrlIsReportedOnce() throws JMSException {
-        CorduroyConnectionFactory factory = factory("tcp://HOST?clientID=setter");
+    void aTlsSetterOnAPlaintextUrlIsRefused() {
+        CorduroyConnectionFactory factory = factory("tcp://HOST");
         factory.setTrustStore("trust.p12");
-        Logger logger = (Logger) LoggerFactory.getLogger("io.corduroy.client.config.BrokerUrl");
-        ListAppender<ILoggingEvent> log = new ListAppender<>();
-        log.start();
-        logger.addAppender(log);
 
-        try {
-            factory.createConnection().close();
-            factory.createConnection().close();
-        } finally {
-            logger.detachAppender(log);
+        assertThatThrownBy(() -> factory.createConnection().close())
+                .isInstanceOf(JMSException.class)
+                .hasMessageContainingAll("tls.trustStore", "corduroy+ssl://");
+    }
+
+    @Test
+    void aVmUrlThatAsksForADiskIsRefusedByABrokerInMemory() throws JMSException {
+        String url = "vm://forgetful?node.keep-open=false&broker.persistent=";
+
+        try (Connection first = connect(url + "false")) {
+            assertThatThrownBy(() -> connect(url + "true").close()).hasMessageContaining("already runs in memory");
+            first.start();
         }
-
-        assertThat(log.list)
-                .extracting(ILoggingEvent::getFormattedMessage)
-                .filteredOn(line -> line.contains("clientID=setter"))
-                .singleElement()
-                .asString()
-                .contains("connects in plaintext");
     }
 
     @Test

@@ -2,13 +2,11 @@ package io.corduroy.client.config;
 
 import io.corduroy.client.url.ForeignUrls;
 import io.corduroy.client.url.UrlText;
-import io.corduroy.transport.Log;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
 
 /**
@@ -16,7 +14,7 @@ import java.util.regex.Pattern;
  *
  * <pre>
  *   corduroy://host:9750,host2:9750?prefetch=10      over TCP, the addresses tried in order
- *   corduroy+ssl://host:9751?tls.trustStore=…        over TLS
+ *   corduroy+ssl://host:9750?tls.trustStore=…        over TLS
  *   corduroy:embedded:/var/lib/app/messages          in this process, on a directory
  *   corduroy:embedded:                               in this process, in memory
  * </pre>
@@ -33,7 +31,6 @@ public record BrokerUrl(
         Scheme scheme, List<String> addresses, Map<String, String> options, Map<String, String> nodeOptions) {
 
     public static final int DEFAULT_PORT = 9750;
-    public static final int DEFAULT_TLS_PORT = 9751;
 
     private static final String TCP_PREFIX = "corduroy://";
     private static final String TLS_PREFIX = "corduroy+ssl://";
@@ -43,11 +40,6 @@ public record BrokerUrl(
     private static final Pattern HOST = Pattern.compile("[^@=&;]+");
     private static final Pattern SECRET_OPTION = Pattern.compile("(?i)(?:password|secret|discovery)$");
     private static final Pattern PASSWORD_INSIDE = Pattern.compile("(?i)(?:password|secret)=");
-    private static final List<String> TLS_FILES =
-            List.of("tls.trustStore", "tls.trustedCertificates", "tls.keyStore", "tls.certificates");
-
-    /** A pool parses the same URL for every connection. */
-    private static final AtomicReference<String> LAST_WARNED = new AtomicReference<>("");
 
     /** The transport. */
     public enum Scheme {
@@ -114,16 +106,11 @@ public record BrokerUrl(
             return new BrokerUrl(Scheme.EMBEDDED, List.of(directory), options, nodeOptions);
         }
         if (place.startsWith(TLS_PREFIX)) {
-            return new BrokerUrl(
-                    Scheme.TLS,
-                    addresses(place.substring(TLS_PREFIX.length()), DEFAULT_TLS_PORT),
-                    options,
-                    nodeOptions);
+            return new BrokerUrl(Scheme.TLS, addresses(place.substring(TLS_PREFIX.length())), options, nodeOptions);
         }
         if (place.startsWith(TCP_PREFIX)) {
             requireNoTls(written, options);
-            return new BrokerUrl(
-                    Scheme.TCP, addresses(place.substring(TCP_PREFIX.length()), DEFAULT_PORT), options, nodeOptions);
+            return new BrokerUrl(Scheme.TCP, addresses(place.substring(TCP_PREFIX.length())), options, nodeOptions);
         }
         throw new IllegalArgumentException(
                 "the broker URL \"" + UrlText.withoutPasswords(url) + "\" begins with none of " + TCP_PREFIX
@@ -139,35 +126,33 @@ public record BrokerUrl(
         }
     }
 
-    /** A URL that asks for TLS never connects in plaintext. Naming a store does not ask for it, as in Artemis. */
-    private static void requireNoTls(String written, Map<String, String> options) {
-        // After a wrong separator, sslEnabled is part of the value of another option.
-        if (written.matches("(?is).*sslEnabled=true.*")) {
-            throw new IllegalArgumentException("the broker URL \"" + UrlText.withoutPasswords(written)
-                    + "\" has TLS options but would connect in plaintext; use " + TLS_PREFIX
-                    + " or remove the options");
-        }
-        warnOfTlsFiles(written, options);
-    }
-
-    /** Warns if this URL is in plaintext although the options, with those of setters, name TLS files. */
-    public void warnOfUnusedTls(String written, Map<String, String> all) {
+    /**
+     * Checks the options together with those of a factory's setters.
+     *
+     * @throws IllegalArgumentException if this URL is in plaintext and has TLS options
+     */
+    public void requireTlsIfConfigured(String written, Map<String, String> all) {
         if (scheme == Scheme.TCP) {
-            warnOfTlsFiles(written, all);
+            requireNoTls(written, all);
         }
     }
 
-    private static void warnOfTlsFiles(String written, Map<String, String> options) {
-        if (TLS_FILES.stream().anyMatch(name -> !options.getOrDefault(name, "").isEmpty())) {
-            String shown = UrlText.withoutPasswords(written);
-            if (!shown.equals(LAST_WARNED.getAndSet(shown))) {
-                Log.of(BrokerUrl.class)
-                        .warn(
-                                "the broker URL \"{}\" connects in plaintext and ignores its TLS options; use {} for TLS",
-                                shown,
-                                TLS_PREFIX);
-            }
-        }
+    /** A URL that shows any sign of expecting TLS never connects in plaintext. */
+    private static void requireNoTls(String written, Map<String, String> options) {
+        options.entrySet().stream()
+                .filter(option ->
+                        option.getKey().startsWith("tls.") && !option.getValue().isEmpty())
+                .filter(option -> !(option.getKey().equals("tls.verifyHostName")
+                        && option.getValue().equalsIgnoreCase("false")))
+                .map(Map.Entry::getKey)
+                .findFirst()
+                // After a wrong separator, sslEnabled is part of the value of another option.
+                .or(() -> Optional.of("sslEnabled").filter(any -> written.matches("(?is).*sslEnabled=true.*")))
+                .ifPresent(option -> {
+                    throw new IllegalArgumentException("the broker URL \"" + UrlText.withoutPasswords(written)
+                            + "\" has TLS options, such as " + option + ", but would connect in plaintext; use "
+                            + TLS_PREFIX + " or remove the options");
+                });
     }
 
     private static Map<String, String> query(String text) {
@@ -185,20 +170,20 @@ public record BrokerUrl(
         return options;
     }
 
-    private static List<String> addresses(String text, int defaultPort) {
+    private static List<String> addresses(String text) {
         List<String> addresses = new ArrayList<>();
         String bare = text.endsWith("/") ? text.substring(0, text.length() - 1) : text;
         for (String address : bare.split(",", -1)) {
-            addresses.add(address(address.strip(), defaultPort));
+            addresses.add(address(address.strip()));
         }
         return List.copyOf(addresses);
     }
 
-    private static String address(String text, int defaultPort) {
+    private static String address(String text) {
         int colon = text.lastIndexOf(':');
         boolean hasPort = colon > text.lastIndexOf(']') && (text.startsWith("[") || text.indexOf(':') == colon);
         String host = hasPort ? text.substring(0, colon) : text;
-        String port = hasPort ? text.substring(colon + 1) : Integer.toString(defaultPort);
+        String port = hasPort ? text.substring(colon + 1) : Integer.toString(DEFAULT_PORT);
         boolean portIsNumber =
                 port.matches("\\d{1,5}") && Integer.parseInt(port) >= 1 && Integer.parseInt(port) <= 65_535;
         if (!HOST.matcher(host).matches() || !portIsNumber || (host.indexOf(':') >= 0 && !host.startsWith("["))) {

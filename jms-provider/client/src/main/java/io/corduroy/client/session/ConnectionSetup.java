@@ -113,7 +113,7 @@ public record ConnectionSetup(
         return JmsExceptions.withCause(new JMSException(problem + "; " + advice(url, reason), "CONNECT_FAILED"), e);
     }
 
-    static String advice(BrokerUrl url, String reason) {
+    private static String advice(BrokerUrl url, String reason) {
         if (reason.contains("certificate is not trusted")) {
             return "check that the URL option tls.trustedCertificates names the server's certificate or its CA, and that the certificate is valid for this host";
         }
@@ -126,12 +126,7 @@ public record ConnectionSetup(
         return switch (url.scheme()) {
             // A port that expects TLS closes a plaintext connection without giving a reason.
             case TCP -> "is the broker running there? If the port requires TLS, use corduroy+ssl://";
-            case TLS ->
-                url.addresses().stream().anyMatch(address -> address.endsWith(":" + BrokerUrl.DEFAULT_TLS_PORT))
-                        ? "corduroy+ssl:// defaults to port " + BrokerUrl.DEFAULT_TLS_PORT
-                                + ", but a server listens on " + BrokerUrl.DEFAULT_PORT
-                                + " by default, also with TLS. Is the broker running on that port, with TLS?"
-                        : "is the broker running there, with TLS on that port?";
+            case TLS -> "is the broker running there, with TLS on that port?";
             default -> "is the broker running there?";
         };
     }

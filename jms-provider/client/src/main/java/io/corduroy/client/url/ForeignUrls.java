@@ -151,9 +151,12 @@ public final class ForeignUrls {
         }
         ForeignValues values = options.values();
         boolean startedByUrl = !name.matches("\\d+") && values.flag("create", true);
-        boolean persistent = values.flag("broker.persistent", startedByUrl);
+        boolean persistent = values.flag("broker.persistent", startedByUrl || values.has("broker.datadirectory"));
         String directory = persistent ? values.text("broker.datadirectory", "corduroy-data") + "/" + name : "";
         Map<String, String> ours = options.toOurs(false);
+        if (persistent && (values.has("broker.persistent") || values.has("broker.datadirectory"))) {
+            ours.put("node." + VmBrokers.NEEDS_DISK, "true");
+        }
         ours.put("node.name", VmBrokers.NAME_PREFIX + name);
         ours.put(
                 "node.keep-open",

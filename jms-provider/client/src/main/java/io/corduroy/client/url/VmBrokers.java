@@ -18,6 +18,9 @@ public final class VmBrokers {
     /** Starts the node name in a translated {@code vm://} URL. */
     static final String NAME_PREFIX = "vm:";
 
+    /** Marks a URL that asks for a disk itself, and not only by Classic's default. */
+    static final String NEEDS_DISK = "needs-disk";
+
     private static final Log LOG = Log.of(VmBrokers.class);
     private static final String KEEP_OPEN_PROPERTY = "corduroy.vm.keep-open";
     private static final Map<String, Running> RUNNING = new HashMap<>(); // guarded by itself
@@ -40,7 +43,12 @@ public final class VmBrokers {
         boolean keptOpen = Boolean.parseBoolean(options.get("keep-open"));
         synchronized (RUNNING) {
             Running broker = RUNNING.getOrDefault(name, new Running(name, directory, keptOpen, new HashSet<>()));
-            EmbeddedNodes.Share share = nodes.open(broker.directory(), options);
+            Map<String, String> settings = new HashMap<>(options);
+            if (settings.remove(NEEDS_DISK) != null && broker.directory().isEmpty()) {
+                throw new IOException("the URL asks for a disk, but the embedded broker " + name
+                        + " already runs in memory; set broker.persistent=true in the URL that connects first");
+            }
+            EmbeddedNodes.Share share = nodes.open(broker.directory(), settings);
             broker.shares().add(share);
             if (RUNNING.putIfAbsent(name, broker) == null && directory.isEmpty() && keptOpen) {
                 LOG.warn(

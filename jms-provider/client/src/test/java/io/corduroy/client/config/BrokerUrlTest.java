@@ -25,8 +25,8 @@ class BrokerUrlTest {
     }
 
     @Test
-    void readsTlsWithItsOwnPort() {
-        assertThat(BrokerUrl.parse("corduroy+ssl://a").addresses()).containsExactly("a:9751");
+    void readsTlsWithTheServersDefaultPort() {
+        assertThat(BrokerUrl.parse("corduroy+ssl://a").addresses()).containsExactly("a:9750");
     }
 
     @Test

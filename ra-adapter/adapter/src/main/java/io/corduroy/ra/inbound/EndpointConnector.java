@@ -3,6 +3,7 @@ package io.corduroy.ra.inbound;
 import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.client.CorduroyDestination;
 import io.corduroy.client.CorduroyXAConnectionFactory;
+import io.corduroy.client.config.BrokerUrl;
 import io.corduroy.client.error.JmsExceptions;
 import io.corduroy.client.url.UrlOption;
 import io.corduroy.ra.BrokerAccess;
@@ -14,6 +15,7 @@ import jakarta.jms.XAConnection;
 import jakarta.resource.ResourceException;
 import jakarta.resource.spi.endpoint.MessageEndpointFactory;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import javax.naming.NamingException;
@@ -56,6 +58,7 @@ final class EndpointConnector {
             throws JMSException, NamingException, ResourceException {
         names.lookUpMissing(endpoints);
         CorduroyXAConnectionFactory factory = withOptions(factory());
+        requireTlsIfAsked(factory);
         CorduroyDestination source;
         try (BrokerCatalog broker = new BrokerCatalog(shared(factory))) {
             source = destination.get(broker);
@@ -85,6 +88,15 @@ final class EndpointConnector {
         } catch (JMSException | ResourceException | RuntimeException | Error e) {
             connection.close();
             throw e;
+        }
+    }
+
+    private void requireTlsIfAsked(CorduroyConnectionFactory factory) throws ResourceException {
+        Optional<String> property = bean.spec.peerTlsProperty();
+        BrokerUrl url = BrokerUrl.parse(factory.getUrl());
+        if (property.isPresent() && url.scheme() == BrokerUrl.Scheme.TCP) {
+            throw new ResourceException("the activation property " + property.get() + " asks for TLS, but corduroy://"
+                    + String.join(",", url.addresses()) + " is plaintext; use corduroy+ssl:// or remove the property");
         }
     }
 

@@ -4,6 +4,8 @@ import io.corduroy.ra.BrokerProperties;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,8 +24,11 @@ public abstract class PeerProperties extends BrokerProperties {
     private static final String SHARE = "set shareSubscriptions and subscriptionName";
     private static final String BACK_OFF = "set longestPauseMs to throttle a failing bean";
 
+    private static final Pattern TLS_IN_ADDRESS = Pattern.compile("(?i)ssl-?Enabled=true|(ssl|https)://");
+
     private final TreeMap<String, String> kept = new TreeMap<>();
     private final TreeMap<String, String> warnings = new TreeMap<>();
+    private final TreeSet<String> askingForTls = new TreeSet<>();
 
     PeerProperties() {}
 
@@ -33,6 +38,11 @@ public abstract class PeerProperties extends BrokerProperties {
 
     final Collection<String> peerWarnings() {
         return warnings.values();
+    }
+
+    /** A property by which the other adapter would have used TLS. */
+    final Optional<String> peerTlsProperty() {
+        return askingForTls.stream().findFirst();
     }
 
     private void keep(String name, @Nullable String value) {
@@ -45,6 +55,10 @@ public abstract class PeerProperties extends BrokerProperties {
     private void warn(String name, @Nullable String value, String harmless, String alternative) {
         if (value != null && !value.isBlank() && !value.strip().equalsIgnoreCase(harmless)) {
             warnings.put(name, name + " has no effect; " + alternative);
+            if (alternative.equals(TLS)
+                    || (alternative.equals(URL) && TLS_IN_ADDRESS.matcher(value).find())) {
+                askingForTls.add(name);
+            }
         }
     }
 
