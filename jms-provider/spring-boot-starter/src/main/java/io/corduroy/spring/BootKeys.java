@@ -10,8 +10,9 @@ import org.springframework.core.env.Environment;
  *
  * @param queues to create on the embedded broker
  * @param topics to create on the embedded broker
+ * @param asksForMemory whether a key says that the embedded broker is not persistent
  */
-record BootKeys(CorduroyProperties properties, List<String> queues, List<String> topics) {
+record BootKeys(CorduroyProperties properties, List<String> queues, List<String> topics, boolean asksForMemory) {
 
     private static final Logger LOG = LoggerFactory.getLogger(BootKeys.class);
 
@@ -36,6 +37,10 @@ record BootKeys(CorduroyProperties properties, List<String> queues, List<String>
         if (!keys.refusals().isEmpty()) {
             throw new IllegalArgumentException(String.join(System.lineSeparator(), keys.refusals()));
         }
-        return new BootKeys(keys.translated().isEmpty() ? own : properties.bindWith(keys.translated()), queues, topics);
+        return new BootKeys(
+                keys.translated().isEmpty() ? own : properties.bindWith(keys.translated()),
+                queues,
+                topics,
+                broker.asksForMemory());
     }
 }

@@ -99,6 +99,10 @@ final class BrokerKeys {
         return persistent.filter(BoundKey::value).isPresent();
     }
 
+    boolean asksForMemory() {
+        return persistent.isPresent() && !isPersistent();
+    }
+
     private boolean asksForEmbedded() {
         return isMode(Mode.EMBEDDED)
                 || keys.hasKeysBelow("corduroy.embedded")
@@ -185,6 +189,11 @@ final class BrokerKeys {
                 }
             });
             persistent.ifPresent(this::persistentBesideUrl);
+            if (directoryInUrl.filter(String::isEmpty).isPresent()) {
+                keys.ours(DIRECTORY)
+                        .ifPresent(key ->
+                                contradictsUrl(key, "asks for a disk, but corduroy.url names an in-memory broker"));
+            }
             return;
         }
         Optional<RankedKey> ownDirectory = keys.ours(DIRECTORY);

@@ -28,6 +28,7 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationContextAware;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.core.env.Environment;
 
 /** The broker of an application context. It keeps an embedded one running until the context closes. */
 final class ConfiguredBroker
@@ -51,17 +52,18 @@ final class ConfiguredBroker
     private @Nullable ApplicationContext context;
 
     private ConfiguredBroker(
-            CorduroyProperties properties,
+            BootKeys configuration,
+            Environment environment,
             @Nullable CorduroyTokenProvider tokens,
             @Nullable CorduroyConnectionListener listener)
             throws IOException, JMSException {
-        this.properties = properties;
+        this.properties = configuration.properties();
         this.tokens = tokens;
         this.listener = listener;
         CorduroyProperties.Embedded embedded = properties.embedded();
         String configured = properties.url();
         if (configured == null) {
-            own = Optional.of(startEmbedded(embedded));
+            own = Optional.of(startEmbedded(configuration, environment));
             shared = Optional.empty();
             url = own.get().url();
         } else {
@@ -77,10 +79,11 @@ final class ConfiguredBroker
     /** Starts the embedded broker, if any, and creates the declared destinations. */
     static ConfiguredBroker start(
             BootKeys configuration,
+            Environment environment,
             @Nullable CorduroyTokenProvider tokens,
             @Nullable CorduroyConnectionListener listener)
             throws IOException, JMSException {
-        ConfiguredBroker broker = new ConfiguredBroker(configuration.properties(), tokens, listener);
+        ConfiguredBroker broker = new ConfiguredBroker(configuration, environment, tokens, listener);
         try {
             broker.configure(new CorduroyConnectionFactory()); // rejects an invalid option
             broker.create(configuration.queues(), AdminVerb.QUEUE_CREATE, AdminVerb.QUEUE_STAT);
@@ -107,7 +110,8 @@ final class ConfiguredBroker
         }
     }
 
-    private static EmbeddedBroker startEmbedded(CorduroyProperties.Embedded embedded) throws IOException {
+    private static EmbeddedBroker startEmbedded(BootKeys configuration, Environment environment) throws IOException {
+        CorduroyProperties.Embedded embedded = configuration.properties().embedded();
         if (!embedded.enabled()) {
             throw new IllegalArgumentException("corduroy.url is required because corduroy.embedded.enabled is false");
         }
@@ -117,9 +121,18 @@ final class ConfiguredBroker
             return EmbeddedBroker.onDirectory(
                     Path.of(nonBlank("corduroy.embedded.data-directory", directory)), settings);
         }
-        LOG.warn("starting an in-memory broker whose messages are lost at shutdown; to keep them, set corduroy.url"
-                + " or corduroy.embedded.data-directory");
-        return EmbeddedBroker.inMemory(settings);
+        // Only a broker in memory has a name.
+        Optional<Path> standard = configuration.asksForMemory() || settings.containsKey("name")
+                ? Optional.empty()
+                : DefaultStorage.directory(environment);
+        if (standard.isEmpty()) {
+            return EmbeddedBroker.inMemory(settings);
+        }
+        LOG.warn(
+                "corduroy.url is not set, so messages stay in an embedded broker in {}, where no other process gets them;"
+                        + " set corduroy.url, or corduroy.embedded.data-directory if that is meant",
+                standard.get());
+        return EmbeddedBroker.onDirectory(standard.get(), settings);
     }
 
     static String nonBlank(String property, String value) {

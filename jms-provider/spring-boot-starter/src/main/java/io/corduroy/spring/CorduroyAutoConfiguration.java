@@ -60,6 +60,7 @@ public class CorduroyAutoConfiguration {
         BootBeans.requireNone(context);
         return ConfiguredBroker.start(
                 BootKeys.apply(properties, context.getEnvironment()),
+                context.getEnvironment(),
                 context.getBeanProvider(CorduroyTokenProvider.class).getIfAvailable(),
                 context.getBeanProvider(CorduroyConnectionListener.class).getIfAvailable());
     }

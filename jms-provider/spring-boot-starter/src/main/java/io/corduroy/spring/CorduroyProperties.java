@@ -7,7 +7,7 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * The {@code corduroy.*} properties. An unknown one fails the start, since a misspelled URL would select the in-memory broker.
+ * The {@code corduroy.*} properties. An unknown one fails the start, since a misspelled URL would select the embedded broker.
  *
  * @param url Broker URL, such as corduroy://host:9750. Without it, an embedded broker runs as long as the application context.
  * @param user User name.
@@ -29,7 +29,7 @@ public record CorduroyProperties(
      * The embedded broker.
      *
      * @param enabled Whether to start an embedded broker if no URL is set. If false, a missing URL fails the start.
-     * @param dataDirectory Directory for the broker's data. Without it, messages are kept in memory and lost at shutdown.
+     * @param dataDirectory Directory for the broker's data. The default is corduroy-data in the working directory, but memory in a test. In a container it is required.
      * @param settings Broker settings by their names in the configuration file, such as node.partitions.
      */
     public record Embedded(

@@ -214,6 +214,15 @@ class CorduroyAutoConfigurationTest {
     }
 
     @Test
+    void aDirectoryBesideAnInMemoryUrlFailsTheStart() {
+        runner.withPropertyValues("corduroy.url=corduroy:embedded:", "corduroy.embedded.data-directory=messages")
+                .run(context -> assertThat(context)
+                        .getFailure()
+                        .rootCause()
+                        .hasMessageContainingAll("corduroy.embedded.data-directory", "in-memory"));
+    }
+
+    @Test
     void namesTheMissingStarterOfBoot4() {
         new ApplicationContextRunner()
                 .withConfiguration(AutoConfigurations.of(CorduroyAutoConfiguration.class))

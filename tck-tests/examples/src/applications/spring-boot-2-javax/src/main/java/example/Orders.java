@@ -4,6 +4,7 @@ import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.server.EmbeddedBroker;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import javax.jms.ConnectionFactory;
@@ -30,7 +31,7 @@ public class Orders {
     @Bean
     @ConditionalOnExpression("'${corduroy.url:}'.isEmpty()")
     EmbeddedBroker broker(MeterRegistry meters) throws IOException {
-        EmbeddedBroker broker = EmbeddedBroker.inMemory(Map.of());
+        EmbeddedBroker broker = EmbeddedBroker.onDirectory(Path.of("corduroy-data"), Map.of());
         broker.metrics().meters().bindTo(meters);
         return broker;
     }
