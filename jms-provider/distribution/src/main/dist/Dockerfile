@@ -9,6 +9,7 @@ RUN ln -s /opt/corduroy/bin/corduroy /usr/local/bin/corduroy \
     && corduroy server archive \
     && install -d -o 10001 -g 0 -m 0770 /var/lib/corduroy
 
+# This address is not loopback, so the server needs CORDUROY_LOGIN_USERS or CORDUROY_LOGIN_ANONYMOUS=true.
 ENV CORDUROY_NODE_DATA=/var/lib/corduroy/data \
     CORDUROY_LISTEN_ADDRESS=0.0.0.0:9750 \
     JAVA_OPTS="-XX:MaxRAMPercentage=50 -XX:+ExitOnOutOfMemoryError"

@@ -3,7 +3,7 @@ node:
   data: /var/lib/corduroy
 
 listen:
-  # Turn on TLS and authentication before you change this to 0.0.0.0:9750; see docs/security.md.
+  # 0.0.0.0:9750 needs login.users, and should have TLS; see docs/security.md.
   address: 127.0.0.1:9750
 
 # tls:
@@ -14,6 +14,7 @@ listen:
 # login:
 #   users: /etc/corduroy/users
 
+# Nodes on other hosts need the secret, or cluster.tls.
 # cluster:
 #   nodes: [1=node1.example:9760, 2=node2.example:9760, 3=node3.example:9760]
 #   secret-file: /etc/corduroy/cluster.secret

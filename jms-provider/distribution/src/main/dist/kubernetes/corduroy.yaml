@@ -110,7 +110,7 @@ spec:
             - {name: CORDUROY_CLUSTER_TLS_ENABLED, value: "true"}
             - {name: CORDUROY_CLUSTER_TLS_CERTIFICATES, value: /etc/corduroy/cluster.crt}
             - {name: CORDUROY_CLUSTER_TLS_PRIVATE_KEY, value: /etc/corduroy/cluster.key}
-            # For every client port. A renewed certificate needs no restart.
+            # For every client port and HTTP. A renewed certificate needs no restart.
             - {name: CORDUROY_TLS_ENABLED, value: "true"}
             - {name: CORDUROY_TLS_CERTIFICATES, value: /etc/corduroy-tls/tls.crt}
             - {name: CORDUROY_TLS_PRIVATE_KEY, value: /etc/corduroy-tls/tls.key}
@@ -128,7 +128,6 @@ spec:
             - {name: CORDUROY_AMQP_ADDRESS, value: "0.0.0.0:5671"}
             - {name: CORDUROY_STOMP_ADDRESS, value: "0.0.0.0:61612"}
             - {name: CORDUROY_HTTP_ADDRESS, value: "0.0.0.0:9780"}
-            - {name: CORDUROY_HTTP_TLS, value: "true"}
             # Add the name of an Ingress.
             - name: CORDUROY_HTTP_ALLOWED_HOSTS
               value: >-

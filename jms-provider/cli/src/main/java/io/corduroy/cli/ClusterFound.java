@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
         },
         footer = {
             "  corduroy cluster found --data /var/lib/corduroy",
-            "  corduroy server start --data /var/lib/corduroy --set node.id=1 \\",
+            "  corduroy server start --data /var/lib/corduroy --set node.id=1 --set cluster.secret-file=secret \\",
             "      --set \"cluster.nodes=1=10.0.0.1:9760, 2=10.0.0.2:9760, 3=10.0.0.3:9760\"",
             "  corduroy cluster join 2    # when the servers 2 and 3 have been started; both get replicas"
         })

@@ -29,7 +29,7 @@ import picocli.CommandLine.Option;
         },
         footer = {
             "  corduroy mirror start --from corduroy://east-1:9750,east-2:9750 --data /var/lib/corduroy",
-            "  corduroy mirror start --from corduroy+ssl://east:9751 --user mirror --config /etc/corduroy.yaml"
+            "  corduroy mirror start --from corduroy+ssl://east:9750 --user mirror --config /etc/corduroy.yaml"
         })
 final class MirrorStart extends Action {
 

@@ -1,5 +1,6 @@
 package io.corduroy.cli;
 
+import io.corduroy.server.Exposure;
 import io.corduroy.server.config.NodeConfig;
 import java.nio.file.Path;
 import java.util.List;
@@ -57,7 +58,8 @@ final class ServerCommand extends CommandGroup {
             name = "config",
             description = {
                 "Print the configuration as a commented YAML file.",
-                "Shows the values that \"server start\" would use with the same options and environment. Secrets are masked."
+                "Shows the values that \"server start\" would use with the same options and environment. Secrets are masked.",
+                "Exits with status 2 if the settings have a mistake, or would leave a port open without saying so."
             },
             mixinStandardHelpOptions = true,
             footerHeading = "%nExamples:%n",
@@ -78,6 +80,7 @@ final class ServerCommand extends CommandGroup {
             NodeConfig config = options.sources().read();
             spec.commandLine().getOut().print(showSecrets ? config.toYaml() : config.toMaskedYaml());
             spec.commandLine().getOut().flush();
+            Exposure.check(config);
         }
     }
 }

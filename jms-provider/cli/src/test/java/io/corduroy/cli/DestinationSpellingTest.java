@@ -18,7 +18,6 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -167,16 +166,6 @@ class DestinationSpellingTest {
                 .allSatisfy(text -> assertThat(text)
                         .containsSubsequence(
                                 "d.json:2: name", "\"a\"?", "d.json:4: expiry-queue", "d.json:6: queue", "\"b\"?"));
-    }
-
-    @Test
-    void aSettingFromAFlagOrVariableWarns() {
-        List<String> logged = logOf(() -> NodeConfig.defaults()
-                .withAssignment("destinations.defaults.expiry-queue=none")
-                .withEnvironment(Map.of("CORDUROY_DESTINATIONS_DEFAULTS_DEAD_LETTER_QUEUE", "queue:DLQ")));
-
-        assertThat(String.join("\n", logged))
-                .containsSubsequence("--set: expiry-queue", "_DEAD_LETTER_QUEUE: dead-letter-queue", "\"DLQ\"?");
     }
 
     private static List<String> logOf(Runnable action) {

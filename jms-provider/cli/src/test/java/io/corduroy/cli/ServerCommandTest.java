@@ -18,7 +18,15 @@ class ServerCommandTest {
 
     @Test
     void configPrintsAFileThatStartAccepts() throws IOException {
-        CommandRun printed = CommandRun.of("server", "config", "--set", "log.durability=os", "--listen", "0.0.0.0:1");
+        CommandRun printed = CommandRun.of(
+                "server",
+                "config",
+                "--set",
+                "log.durability=os",
+                "--listen",
+                "0.0.0.0:1",
+                "--set",
+                "login.anonymous=true");
         Path file = directory.resolve("corduroy.yaml");
         Files.writeString(file, printed.out());
 
@@ -102,5 +110,12 @@ class ServerCommandTest {
 
         assertThat(run.status()).isEqualTo(ExitCode.USAGE);
         assertThat(run.err()).contains("not written by Corduroy");
+    }
+
+    @Test
+    void configReportsAPortThatTheStartWouldRefuse() {
+        CommandRun printed = CommandRun.of("server", "config", "--listen", "0.0.0.0:1");
+
+        assertThat(printed.err()).contains("login.anonymous=true");
     }
 }

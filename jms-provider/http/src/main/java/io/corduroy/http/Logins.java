@@ -6,10 +6,9 @@ import io.corduroy.protocol.ErrorCode;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.config.Settings;
 import io.corduroy.server.login.Authenticator;
+import io.corduroy.server.login.BasicCredentials;
 import io.corduroy.server.login.Identity;
 import io.corduroy.transport.TlsOptions;
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.OptionalInt;
@@ -67,10 +66,15 @@ final class Logins {
         if (!loopback && !authenticator.vouches()) {
             throw ApiException.forbidden(ErrorCode.NOT_AUTHORIZED.name(), DISABLED);
         }
+        requireCertificate(request);
+    }
+
+    /** Throws if the request lacks a client certificate that every caller needs. */
+    void requireCertificate(Request request) {
         if (needsCertificate && request.certificate().isEmpty()) {
             throw ApiException.forbidden(
                     ErrorCode.NOT_AUTHORIZED.name(),
-                    "tls.client-auth is need: set http.tls and present a client certificate");
+                    "tls.client-auth is need: use HTTPS and present a client certificate");
         }
     }
 
@@ -155,22 +159,10 @@ final class Logins {
     }
 
     private static Authenticator.Login login(Request request) {
-        String pair = request.header("authorization").isEmpty() ? ":" : decode(credentials(request, "Basic "));
-        int colon = pair.indexOf(':');
-        if (colon < 0) {
-            throw new ApiException(
-                    ErrorCode.AUTHENTICATION_FAILED, "malformed Authorization header; use Basic or Bearer");
-        }
-        return new Authenticator.Login(
-                pair.substring(0, colon), pair.substring(colon + 1), request.peer(), request.certificate());
-    }
-
-    private static String decode(String base64) {
-        try {
-            return new String(Base64.getDecoder().decode(base64), StandardCharsets.UTF_8);
-        } catch (IllegalArgumentException e) {
-            return ""; // reported as malformed
-        }
+        BasicCredentials given = BasicCredentials.parse(request.header("authorization"))
+                .orElseThrow(() -> new ApiException(
+                        ErrorCode.AUTHENTICATION_FAILED, "malformed Authorization header; use Basic or Bearer"));
+        return new Authenticator.Login(given.user(), given.password(), request.peer(), request.certificate());
     }
 
     private static String credentials(Request request, String scheme) {

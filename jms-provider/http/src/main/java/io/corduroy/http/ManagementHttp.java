@@ -36,7 +36,9 @@ public final class ManagementHttp implements HttpService {
         if (!loopback && !context.authenticator().vouches()) {
             LOG.warn(Logins.DISABLED);
         } else if (!loopback && tls.isEmpty()) {
-            LOG.warn("passwords sent to http.address {} are not encrypted; set http.tls", address);
+            LOG.warn(
+                    "passwords sent to http.address {} are not encrypted; set tls.enabled, and leave http.tls at auto",
+                    address);
         }
         HttpRefusals refusals = new HttpRefusals();
         Router router = new Router(

@@ -45,7 +45,6 @@ final class Router implements AutoCloseable {
     private final Logins logins;
     private final HttpRefusals refusals;
     private final ClusterSessions sessions;
-    private final MetricsAccess metricsAccess;
     private final RequestGuard guard;
     private final MessageBrowsing browsing;
     private final Map<String, Operation> operations = new HashMap<>();
@@ -83,7 +82,6 @@ final class Router implements AutoCloseable {
         largeSendThreads = pool("corduroy-http-send", limits.threads());
         largeParses = new Semaphore(limits.threads());
         sessions = new ClusterSessions(logins, context.node().administration().nodeQueries());
-        metricsAccess = new MetricsAccess(context.config(), context.authenticator(), sessions);
         guard = new RequestGuard(context.config());
         browsing = new MessageBrowsing(context, limits.cursorBytes());
         Commands commands = new Commands(context.node().administration());
@@ -144,7 +142,7 @@ final class Router implements AutoCloseable {
         }
         guard.checkHost(request);
         if (path.equals(Routes.METRICS)) {
-            return metricsAccess.check(request).thenApplyAsync(allowed -> read(request), publicThread);
+            return checkMetricsAccess(request).thenApplyAsync(allowed -> read(request), publicThread);
         }
         if (path.equals(Routes.QUEUE_DEPTH) || path.equals(Routes.QUEUE_METRICS)) {
             requireRead(request);
@@ -167,6 +165,22 @@ final class Router implements AutoCloseable {
                 .thenApply(result -> result instanceof Response raw
                         ? raw
                         : Json.response(200, withAge(result), limits.bufferBytes()));
+    }
+
+    /** Fails with an {@link ApiException} if the request may not read the metrics. */
+    private CompletableFuture<?> checkMetricsAccess(Request request) {
+        if (!context.authenticator().vouches()) {
+            logins.requireCertificate(request);
+            return CompletableFuture.completedFuture(true);
+        }
+        return sessions.authenticate(request).thenAccept(identity -> {
+            if (identity.isAnonymous()) {
+                throw new ApiException(ErrorCode.AUTHENTICATION_FAILED, "authentication is required");
+            }
+            context.metricsReaders().denial(identity).ifPresent(why -> {
+                throw new ApiException(ErrorCode.NOT_AUTHORIZED, why);
+            });
+        });
     }
 
     /** A node that is cut off says in each result how old its knowledge is. */

@@ -7,14 +7,19 @@ import io.corduroy.http.transport.Request;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.login.Authenticator;
 import io.corduroy.server.login.Identity;
+import io.corduroy.transport.LocalPorts;
 import io.corduroy.transport.TlsOptions;
 import java.io.IOException;
+import java.net.URI;
 import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -34,7 +39,8 @@ class AccessTest {
             assertThat(node.raw(
                             "POST /api/v1/queue/list HTTP/1.1", "Host: localhost", "Content-Type: application/json"))
                     .contains(" 401 ", "WWW-Authenticate: Basic");
-            assertThat(node.get("/metrics").status()).isEqualTo(200);
+            assertThat(node.get("/metrics").status()).isEqualTo(401);
+            assertThat(node.get("/health/ready").status()).isEqualTo(200);
             node.user = "unknown";
             assertThat(node.post("queue/list").status()).isEqualTo(401);
             node.user = "root";
@@ -71,6 +77,42 @@ class AccessTest {
     }
 
     @Test
+    void metricsNeedTheRightToMonitorOnBothPorts(@TempDir Path directory) throws Exception {
+        int port = LocalPorts.reserve();
+        try (TestNode node = new TestNode(
+                TestNode.users(directory, "root", "ann", "prometheus"),
+                "login.superusers=root",
+                "metrics.http-port=" + port)) {
+            List<String> pages = List.of(node.url + "/metrics", "http://127.0.0.1:" + port + "/metrics");
+            for (String page : pages) {
+                assertThat(status(page, "")).isEqualTo(401);
+                assertThat(status(page, "unknown")).isEqualTo(401);
+                assertThat(status(page, "ann")).isEqualTo(200);
+            }
+
+            node.user = "root";
+            node.ok("acl/grant", "principal", "user:prometheus", "rights", "monitor");
+            node.ok("acl/enable");
+
+            for (String page : pages) {
+                assertThat(status(page, "ann")).isEqualTo(403);
+                assertThat(status(page, "prometheus")).isEqualTo(200);
+                assertThat(status(page, "root")).isEqualTo(200);
+            }
+        }
+    }
+
+    private static int status(String url, String user) throws Exception {
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url));
+        if (!user.isEmpty()) {
+            request.header("Authorization", TestNode.basic(user));
+        }
+        return HttpClient.newHttpClient()
+                .send(request.build(), HttpResponse.BodyHandlers.discarding())
+                .statusCode();
+    }
+
+    @Test
     void httpsIdentifiesAClientByItsCertificate(@TempDir Path directory) throws Exception {
         Path keys = Path.of("../../cluster/transport/src/test/resources/tls").toAbsolutePath();
         TlsOptions trusting = TlsOptions.connecting()
@@ -83,16 +125,17 @@ class AccessTest {
                 "-----BEGIN CERTIFICATE-----\n" + Base64.getMimeEncoder().encodeToString(certificate)
                         + "\n-----END CERTIFICATE-----\n");
         try (TestNode node = new TestNode(
-                "http.tls=true",
                 "tls.enabled=true",
                 "tls.key-store=" + keys.resolve("listener.p12"),
                 "tls.key-store-password=changeit",
                 "tls.trusted=" + trusted,
                 "tls.client-auth=need",
                 "login.certificate=dn")) {
+            assertThat(node.url).startsWith("https://");
             node.client = HttpClient.newBuilder().sslContext(trusting.context()).build();
             assertThat(node.get("/health/ready").status()).isEqualTo(200);
             assertThat(node.post("queue/list").status()).isEqualTo(403);
+            assertThat(node.get("/metrics").status()).isEqualTo(403);
 
             node.client = HttpClient.newBuilder()
                     .sslContext(

@@ -71,8 +71,8 @@ class RemediesTest {
     @Test
     void replacingAnExpiredCertificateNeedsNoRestart() throws IOException {
         Path keyStore = Files.copy(KEY_STORES.resolve("expired.p12"), directory.resolve("server.p12"));
-        TestNode node =
-                own(new TestNode("tls.enabled=true", "tls.key-store=" + keyStore, "tls.key-store-password=changeit"));
+        TestNode node = own(new TestNode(
+                "tls.enabled=true", "http.tls=false", "tls.key-store=" + keyStore, "tls.key-store-password=changeit"));
         await(node, CERTIFICATE_EXPIRED);
 
         Files.copy(KEY_STORES.resolve("listener.p12"), keyStore, StandardCopyOption.REPLACE_EXISTING);

@@ -37,6 +37,11 @@ public final class EmbeddedBroker implements AutoCloseable {
      */
     public static EmbeddedBroker inMemory(Map<String, String> settings) throws IOException {
         Map<String, String> named = new HashMap<>(withoutDirectory(settings));
+        if (SharedNodes.config(named).dataDirectory().isPresent()) {
+            throw new IllegalArgumentException(
+                    "the configuration file of an in-memory broker sets node.data; remove it,"
+                            + " or start the broker on that directory");
+        }
         String name = named.computeIfAbsent("name", key -> UUID.randomUUID().toString());
         return new EmbeddedBroker(SharedNodes.share("", named, false), SCHEME + "?node.name=" + encode(name));
     }
@@ -54,7 +59,6 @@ public final class EmbeddedBroker implements AutoCloseable {
                 urlOf(directory));
     }
 
-    /** The directory argument would silently override this setting. */
     static Map<String, String> withoutDirectory(Map<String, String> settings) {
         if (settings.containsKey("node.data") || settings.containsKey("data")) {
             throw new IllegalArgumentException(

@@ -1,5 +1,6 @@
 package io.corduroy.server;
 
+import io.corduroy.server.access.MetricsReaders;
 import io.corduroy.server.admin.BlockingClient;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.login.Authenticator;
@@ -20,6 +21,7 @@ public interface HttpService {
             NodeConfig config,
             Node node,
             Authenticator authenticator,
+            MetricsReaders metricsReaders,
             Optional<TlsOptions> tls,
             Supplier<BlockingClient> clients,
             Supplier<Optional<String>> notReady) {}

@@ -4,6 +4,7 @@ import io.corduroy.log.storage.Storage;
 import io.corduroy.protocol.codec.ProtocolCodec;
 import io.corduroy.protocol.frame.Frame;
 import io.corduroy.replication.Release;
+import io.corduroy.server.access.MetricsReaders;
 import io.corduroy.server.access.NodeAccess;
 import io.corduroy.server.admin.AdminService;
 import io.corduroy.server.admin.AdministrationBean;
@@ -38,6 +39,7 @@ import io.corduroy.server.metrics.Availability;
 import io.corduroy.server.metrics.NodeMetrics;
 import io.corduroy.server.metrics.NodeSnapshot;
 import io.corduroy.server.metrics.PartitionSnapshot;
+import io.corduroy.server.metrics.ScrapeCheck;
 import io.corduroy.server.metrics.Stalls;
 import io.corduroy.server.mirror.Source;
 import io.corduroy.server.mirror.SourceFencer;
@@ -103,6 +105,7 @@ public final class Node implements AutoCloseable {
     private volatile @Nullable NodeMetrics metrics; // set once, at the end of the start
 
     private final Authenticator authenticator;
+    private final MetricsReaders metricsReaders;
     private final LoopWatchdog watchdog;
     private final NodeListeners listeners;
     private final Heap heap;
@@ -141,6 +144,7 @@ public final class Node implements AutoCloseable {
             guard.awaitLeader(host.storage, host.disks.background()::submit);
         }
         this.authenticator = guard.authenticator(this::storedLogins, this::lacksReplica);
+        this.metricsReaders = new MetricsReaders(config, authenticator.vouches(), access);
         this.watchdog =
                 resources.own("the watchdog", LoopWatchdog.start(loops.all(), config.get(Settings.NODE_STALL_TIMEOUT)));
         this.health = new NodeHealth(host, mode, watchdog, listeners, guard, configured.vouches());
@@ -227,7 +231,8 @@ public final class Node implements AutoCloseable {
         NodeLogs.durableLog(config); // validates the configuration before touching the disk
         NodeLogs.requireReplicated(config);
         config.requireUnmasked();
-        return start(
+        Exposure.check(config, authenticator.vouches());
+        return recover(
                 config,
                 authenticator,
                 NodeLogs.open(config, memoryName(config)),
@@ -267,6 +272,18 @@ public final class Node implements AutoCloseable {
     }
 
     static Node start(
+            NodeConfig given, Authenticator authenticator, Storage storage, Release release, LongSupplier clockMs)
+            throws IOException {
+        try {
+            Exposure.check(given, authenticator.vouches());
+        } catch (ConfigException e) {
+            storage.close();
+            throw e;
+        }
+        return recover(given, authenticator, storage, release, clockMs);
+    }
+
+    private static Node recover(
             NodeConfig given, Authenticator authenticator, Storage storage, Release release, LongSupplier clockMs)
             throws IOException {
         Closeables resources = new Closeables();
@@ -391,7 +408,13 @@ public final class Node implements AutoCloseable {
         Optional<HttpService> service = NodeHttp.service(config);
         if (service.isPresent()) {
             HttpService.Context context = new HttpService.Context(
-                    config, this, authenticator, NodeHttp.tls(config), this::openInternalClient, health::notReady);
+                    config,
+                    this,
+                    authenticator,
+                    metricsReaders,
+                    NodeHttp.tls(config),
+                    this::openInternalClient,
+                    health::notReady);
             HttpService.Listener started = service.get().start(context);
             resources.onClose("the HTTP listener", started);
             http = Optional.of(started);
@@ -465,7 +488,8 @@ public final class Node implements AutoCloseable {
                         () -> snapshot(certificates.expiry()), // reads files, so not on a loop
                         health::problems,
                         jmxPlace,
-                        config.get(Settings.METRICS_HTTP_PORT)));
+                        config.get(Settings.METRICS_HTTP_PORT),
+                        ScrapeCheck.of(authenticator, metricsReaders)));
     }
 
     private CompletableFuture<NodeSnapshot> snapshot(Map<String, Instant> certificates) {

@@ -25,7 +25,7 @@ final class NodeHttp {
 
     /** Health probes have no client certificate, so the API, not the handshake, enforces {@code need}. */
     static Optional<TlsOptions> tls(NodeConfig config) {
-        if (!config.get(HttpSettings.TLS)) {
+        if (!HttpSettings.usesTls(config)) {
             return Optional.empty();
         }
         if (config.get(Settings.TLS_CERTIFICATES).isEmpty()

@@ -13,7 +13,6 @@ import io.corduroy.server.listener.ListenerContext;
 import io.corduroy.server.listener.OrderlyStop;
 import io.corduroy.server.listener.UserLinks;
 import io.corduroy.server.login.Authenticator;
-import io.corduroy.server.login.Authenticators;
 import io.corduroy.transport.BufferBudget;
 import io.corduroy.transport.LinkOptions;
 import io.corduroy.transport.Loops;
@@ -100,14 +99,11 @@ final class NodeListeners {
         }
     }
 
-    /** Resolves a setting's address, and warns if other hosts can reach it without authentication. */
+    /** Resolves a setting's address. */
     InetSocketAddress resolve(String setting, ListenAddress address) throws IOException {
         InetSocketAddress socket = new InetSocketAddress(address.host(), address.port());
         if (socket.isUnresolved()) {
             throw new IOException(setting + " " + address + ": no such host");
-        }
-        if (!socket.getAddress().isLoopbackAddress() && !Authenticators.isEnabled(config)) {
-            LOG.warn("authentication is off: any client that reaches {} has full access; set login.users", address);
         }
         return socket;
     }

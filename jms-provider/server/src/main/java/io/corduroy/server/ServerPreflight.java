@@ -16,6 +16,7 @@ final class ServerPreflight {
 
     /** Checks the addresses, the modules and the TLS files; throws {@link ConfigException} if one is missing or unusable. */
     static void requireUsable(NodeConfig config) {
+        Exposure.check(config);
         PortPlan unused = new PortPlan(config);
         boolean usesTls =
                 NodeHttp.service(config).isPresent() && NodeHttp.tls(config).isPresent();

@@ -15,8 +15,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The embedded nodes that applications open by URL: one per data directory or in-memory name, reference-counted. If the
@@ -26,8 +24,6 @@ import org.slf4j.LoggerFactory;
  * configuration file. Environment variables are ignored, because they belong to the application.
  */
 public final class SharedNodes implements EmbeddedNodes {
-
-    private static final Logger LOG = LoggerFactory.getLogger(SharedNodes.class);
 
     private static final String NAME = "name";
     private static final String CONFIG = "config";
@@ -45,13 +41,15 @@ public final class SharedNodes implements EmbeddedNodes {
 
     /** As {@link #open}; a restartable node must not be running yet, because its clients have to know that it is. */
     static NodeShare share(String directory, Map<String, String> options, boolean restartable) throws IOException {
-        NodeConfig given = config(options);
-        NodeConfig config = withDirectory(given, directory);
+        NodeConfig config = withDirectory(config(options), directory);
+        if (!config.get(Settings.LISTEN_ADDRESS).equals(Settings.LISTEN_ADDRESS.defaultValue())) {
+            throw new IllegalArgumentException("an embedded broker does not open listen.address; remove the setting,"
+                    + " or run a server for Corduroy clients in other processes");
+        }
         String key = key(config, options.getOrDefault(NAME, ""));
         synchronized (NODES) {
             SharedNode shared = NODES.get(key);
             if (shared == null) {
-                warnOfIgnored(given, config);
                 shared = new SharedNode(config, restartable);
                 NODES.put(key, shared);
             } else if (restartable) {
@@ -62,7 +60,7 @@ public final class SharedNodes implements EmbeddedNodes {
         }
     }
 
-    private static NodeConfig config(Map<String, String> options) {
+    static NodeConfig config(Map<String, String> options) {
         try {
             NodeConfig config =
                     options.containsKey(CONFIG) ? NodeConfig.read(Path.of(options.get(CONFIG))) : NodeConfig.defaults();
@@ -77,25 +75,22 @@ public final class SharedNodes implements EmbeddedNodes {
         }
     }
 
-    private static void warnOfIgnored(NodeConfig given, NodeConfig used) {
-        Optional<Path> directory = used.dataDirectory().map(Path::toAbsolutePath);
-        if (given.dataDirectory().isPresent()
-                && !given.dataDirectory().map(Path::toAbsolutePath).equals(directory)) {
-            LOG.warn(
-                    "the embedded broker ignores node.data and keeps its messages in {}; name its directory as in corduroy:embedded:DIR",
-                    directory.map(Path::toString).orElse("memory"));
+    /** The URL, the settings or both may name the directory. */
+    private static NodeConfig withDirectory(NodeConfig given, String directory) throws IOException {
+        if (directory.isEmpty()) {
+            return given;
         }
-        if (!given.get(Settings.LISTEN_ADDRESS).equals(Settings.LISTEN_ADDRESS.defaultValue())) {
-            LOG.warn("the embedded broker ignores listen.address; Corduroy clients in other processes need a server");
-        }
-    }
-
-    private static NodeConfig withDirectory(NodeConfig config, String directory) {
+        NodeConfig config;
         try {
-            return config.with(Settings.NODE_DATA.key(), directory, "directory of the URL");
+            config = given.with(Settings.NODE_DATA.key(), directory, "directory of the URL");
         } catch (ConfigException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }
+        if (given.dataDirectory().isPresent() && !key(given, "").equals(key(config, ""))) {
+            throw new IllegalArgumentException("the embedded broker is to run on " + directory + ", but node.data is "
+                    + given.dataDirectory().get() + "; remove node.data, or name the same directory");
+        }
+        return config;
     }
 
     /** The URL prefix {@code node.} is also a section name, so {@code node.partitions} means that setting. */

@@ -112,4 +112,33 @@ class SharedNodesTest {
         client.say(RawClient.hello(instance, ""));
         return client.expect(ServerFrame.Welcome.class).image();
     }
+
+    @Test
+    void aDirectoryInTheSettingsIsUsed() throws Exception {
+        Path data = directory.resolve("data");
+        Path file = Files.writeString(directory.resolve("broker.yaml"), "node.data: " + data);
+
+        try (EmbeddedNodes.Share byFile = nodes.open("", Map.of("config", file.toString()));
+                EmbeddedNodes.Share byOption = nodes.open("", Map.of("data", data.toString()));
+                EmbeddedNodes.Share byBoth = nodes.open(data.toString(), Map.of("config", file.toString()))) {
+            assertThat(data).isDirectory();
+            assertThat(logIdSeenBy(byFile, 1))
+                    .isEqualTo(logIdSeenBy(byOption, 2))
+                    .isEqualTo(logIdSeenBy(byBoth, 3));
+        }
+    }
+
+    @Test
+    void aSettingThatWouldBeIgnoredIsRefused() throws Exception {
+        Path file = Files.writeString(directory.resolve("broker.yaml"), "node.data: " + directory.resolve("a"));
+        Map<String, String> settings = Map.of("config", file.toString());
+
+        assertThatThrownBy(() ->
+                        nodes.open(directory.resolve("b").toString(), settings).close())
+                .hasMessageContaining("node.data");
+        assertThatThrownBy(() -> EmbeddedBroker.inMemory(settings).close()).hasMessageContaining("node.data");
+        assertThatThrownBy(() ->
+                        nodes.open("", Map.of("listen.address", "127.0.0.1:1")).close())
+                .hasMessageContaining("listen.address");
+    }
 }

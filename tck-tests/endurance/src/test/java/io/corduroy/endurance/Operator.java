@@ -1,5 +1,7 @@
 package io.corduroy.endurance;
 
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import io.corduroy.client.AdminConnection;
 import io.corduroy.protocol.AdminVerb;
 import jakarta.jms.JMSException;
@@ -69,6 +71,8 @@ final class Operator implements Application {
         URI page = URI.create("https://127.0.0.1:" + cluster.port("http", node) + "/metrics");
         HttpsURLConnection request = (HttpsURLConnection) page.toURL().openConnection(Proxy.NO_PROXY);
         request.setSSLSocketFactory(cluster.tls().getSocketFactory());
+        byte[] login = (SecuredCluster.ADMIN + ":" + SecuredCluster.PASSWORD).getBytes(StandardCharsets.UTF_8);
+        request.setRequestProperty("Authorization", "Basic " + Base64.getEncoder().encodeToString(login));
         request.setReadTimeout(60_000);
         try (InputStream in = request.getInputStream()) {
             in.transferTo(OutputStream.nullOutputStream());

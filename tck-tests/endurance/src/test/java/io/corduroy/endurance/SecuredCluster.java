@@ -33,7 +33,7 @@ final class SecuredCluster implements AutoCloseable {
     static final String USER = "application";
     static final String PASSWORD = "endurance-password";
 
-    private static final String ADMIN = "admin";
+    static final String ADMIN = "admin";
     private static final List<String> LISTENERS = List.of("kafka", "openwire", "amqp", "stomp", "http");
     private static final List<String> JVM_OPTIONS = List.of(
             "-Xmx256m",
@@ -95,7 +95,6 @@ final class SecuredCluster implements AutoCloseable {
                 "cluster.secret=" + PASSWORD,
                 "login.users=" + directory.resolve("users"),
                 "login.superusers=" + ADMIN,
-                "http.tls=true",
                 "kafka.initial-rebalance-delay=0ms",
                 "destinations.defaults.max-deliveries=unlimited",
                 "destinations.defaults.delete-after-idle=15s"));

@@ -3,7 +3,10 @@ package io.corduroy.load.bench;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
+import java.net.URLConnection;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -69,9 +72,12 @@ final class SecuredSetup {
     }
 
     private void scrape() throws IOException {
-        try (InputStream in = URI.create("http://127.0.0.1:" + (port + METRICS_PORT_OFFSET) + "/metrics")
+        URLConnection page = URI.create("http://127.0.0.1:" + (port + METRICS_PORT_OFFSET) + "/metrics")
                 .toURL()
-                .openStream()) {
+                .openConnection();
+        byte[] login = "root:benchmark".getBytes(StandardCharsets.UTF_8);
+        page.setRequestProperty("Authorization", "Basic " + Base64.getEncoder().encodeToString(login));
+        try (InputStream in = page.getInputStream()) {
             if (in.readAllBytes().length == 0) {
                 throw new IOException("the metrics page is empty");
             }

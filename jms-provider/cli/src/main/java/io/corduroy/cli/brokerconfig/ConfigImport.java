@@ -70,6 +70,11 @@ public final class ConfigImport {
         if (target.access.needsLogin()) {
             target.settings.put("login.users", directory.resolve(USERS).toString());
             target.definitions.add(broker, "grants", "principal", "user:" + ADMINISTRATOR, "rights", "admin");
+        } else if (target.listensBeyondLoopback()) {
+            target.settings.put("login.anonymous", "true");
+            broker.differsByDefault(
+                    "authentication",
+                    "login.anonymous gives every client that reaches a port full access, as the original does; replace it with login.users");
         }
         findings = sources.roots.stream()
                 .flatMap(item -> item.report("", Optional.empty()).stream())

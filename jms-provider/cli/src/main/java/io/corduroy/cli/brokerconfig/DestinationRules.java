@@ -5,6 +5,7 @@ import io.corduroy.protocol.DestinationSettings;
 import io.corduroy.protocol.DestinationType;
 import io.corduroy.protocol.SettingTable;
 import io.corduroy.server.config.ConfigException;
+import io.corduroy.server.config.Literals;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -88,7 +89,9 @@ final class DestinationRules {
                 own.keySet().retainAll(keysOf(kind));
                 if (!own.isEmpty()) {
                     listed.append(
-                            "  - match: " + Target.quote(rules.get(i).region.match(kind)) + "\n" + lines("    ", own));
+                            "  - match: "
+                                    + Target.quote(Literals.escapePattern(
+                                            rules.get(i).region.match(kind))) + "\n" + lines("    ", own));
                 }
             }
         });
@@ -129,8 +132,9 @@ final class DestinationRules {
 
     private String lines(String prefix, Map<String, String> values) {
         StringBuilder lines = new StringBuilder();
-        values.forEach((key, value) -> lines.append(
-                prefix + key + ": " + Target.quote(discards(value) ? keeping.getOrDefault(key, value) : value) + "\n"));
+        values.forEach((key, value) -> lines.append(prefix + key + ": "
+                + Target.quote(Literals.escapeValue(key, discards(value) ? keeping.getOrDefault(key, value) : value))
+                + "\n"));
         return lines.toString();
     }
 

@@ -1,6 +1,7 @@
 package io.corduroy.cli.brokerconfig;
 
 import io.corduroy.server.config.ConfigException;
+import io.corduroy.server.config.Literals;
 import io.corduroy.server.config.NodeConfig;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -46,7 +47,7 @@ final class Target {
 
     static void put(Item origin, Map<String, String> into, String prefix, String key, String value) {
         try {
-            NodeConfig.defaults().with(prefix + key, value, origin.name);
+            NodeConfig.defaults().with(prefix + key, Literals.escapeValue(key, value), origin.name);
             into.put(key, value);
             origin.converted(key + ": " + quote(value));
         } catch (ConfigException e) {
@@ -64,6 +65,14 @@ final class Target {
 
     boolean isInMemory() {
         return "".equals(settings.get("node.data"));
+    }
+
+    /** Whether other hosts can reach a listener. A name is not looked up, because the server may run elsewhere. */
+    boolean listensBeyondLoopback() {
+        return settings.entrySet().stream()
+                .filter(setting -> setting.getKey().endsWith(".address"))
+                .flatMap(setting -> Item.list(setting.getValue()).stream())
+                .anyMatch(address -> !address.matches("(localhost|127(\\.\\d+){3}|\\[::1]):\\d+"));
     }
 
     boolean declare(Item origin, String kind, String name) {

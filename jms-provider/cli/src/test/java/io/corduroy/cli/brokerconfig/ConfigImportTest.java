@@ -94,6 +94,28 @@ class ConfigImportTest {
     }
 
     @Test
+    void anOpenBrokerStaysOpenAndSaysSo() {
+        ConfigImport result =
+                classic("<transportConnectors><transportConnector uri='tcp://0.0.0.0:1'/></transportConnectors>");
+
+        assertThat(yaml(result)).contains("login.anonymous: \"true\"");
+        assertThat(report(result)).contains("login.anonymous");
+        assertThat(yaml(classic(""))).doesNotContain("login.anonymous");
+    }
+
+    @Test
+    void aNameThatLooksLikeAMistakeIsMarkedAsLiteral() {
+        ConfigImport result = artemis("""
+                <address-settings><address-setting match='a'>
+                  <dead-letter-address>discard</dead-letter-address>
+                </address-setting></address-settings>
+                <addresses><address name='discard'><anycast><queue name='discard'/></anycast></address></addresses>""");
+
+        assertThat(yaml(result)).contains("literal:discard");
+        assertThat(queue(result, "a", "dead-letter-queue")).containsExactly("discard");
+    }
+
+    @Test
     void namesTheIdleTimeoutsOfTheListeners() {
         ConfigImport result = artemis("""
                 <connection-ttl-override>5000</connection-ttl-override>

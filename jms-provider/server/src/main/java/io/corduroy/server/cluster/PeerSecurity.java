@@ -6,29 +6,61 @@ import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.config.Settings;
 import io.corduroy.transport.LinkOptions;
 import io.corduroy.transport.SharedSecret;
+import io.corduroy.transport.SharedSecret.Use;
 import io.corduroy.transport.TlsOptions;
 import io.corduroy.transport.TlsOptions.ClientAuth;
 import io.corduroy.transport.TlsOptions.Material;
 import io.corduroy.transport.TlsOptions.PemFiles;
-import java.net.InetSocketAddress;
 import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.stream.Stream;
 
 /** Configures the authentication of peer links: TLS certificates, a shared secret, both or neither. */
 public final class PeerSecurity {
-    private static final Logger LOG = LoggerFactory.getLogger(PeerSecurity.class);
     private static final int LEAST_SECRET_LENGTH = 16;
 
     private PeerSecurity() {}
 
     /**
+     * Refuses peer ports that are open by mistake. It may wait for DNS.
+     *
+     * @throws ConfigException naming the setting that resolves the refusal
+     */
+    public static void check(NodeConfig config) {
+        boolean encrypted = config.get(Settings.CLUSTER_TLS.enabled());
+        Optional<String> unused = Settings.CLUSTER_TLS.firstGiven(config).filter(any -> !encrypted);
+        if (unused.isPresent()) {
+            throw new ConfigException(unused.get() + " is set, but nodes would connect in plaintext; set"
+                    + " cluster.tls.enabled=true, or remove the cluster.tls settings");
+        }
+        Use use = config.get(Settings.CLUSTER_AUTHENTICATION);
+        if (use != Use.REQUIRED && encrypted) {
+            throw new ConfigException("cluster.tls always authenticates nodes; remove cluster.authentication");
+        }
+        if (use == Use.OPTIONAL && config.get(Settings.CLUSTER_SECRET).isEmpty()) {
+            throw new ConfigException("cluster.authentication=optional needs cluster.secret");
+        }
+        if (use == Use.REQUIRED && !config.isStandalone() && !rejectsOtherHosts(config)) {
+            // Which of the nodes this one is may be written only in its data directory.
+            config.get(Settings.CLUSTER_BIND)
+                    .map(Stream::of)
+                    .orElseGet(() -> config.get(Settings.CLUSTER_NODES).values().stream())
+                    .filter(address -> !address.isLoopback())
+                    .findFirst()
+                    .ifPresent(address -> {
+                        throw new ConfigException("the peer address " + address + " is not a loopback address, so any"
+                                + " host that reaches it could act as any user; set the same cluster.secret on every"
+                                + " node, or set cluster.authentication=off, as a cluster that already runs without a"
+                                + " secret must at first (see docs/clustering.md)");
+                    });
+        }
+    }
+
+    /**
      * Options for all links between nodes, JGroups' included.
      *
-     * @param own where this node listens for the others
      * @throws ConfigException if the settings contradict each other
      */
-    static LinkOptions links(NodeConfig config, ListenAddress own) {
+    static LinkOptions links(NodeConfig config) {
         LinkOptions links = LinkOptions.defaults();
         String secret = config.get(Settings.CLUSTER_SECRET);
         boolean encrypted = config.get(Settings.CLUSTER_TLS.enabled());
@@ -40,13 +72,7 @@ public final class PeerSecurity {
                 throw new ConfigException("cluster.secret has " + secret.length() + " characters, and needs "
                         + LEAST_SECRET_LENGTH + ": generate one with \"openssl rand -hex 32\"");
             }
-            links = links.withSecret(new SharedSecret(secret));
-        }
-        if (isOpen(config, own)) {
-            LOG.warn(
-                    "the peer port {} has no authentication: any host that reaches it can join and read"
-                            + " all messages; set cluster.tls or cluster.secret",
-                    own);
+            links = links.withSecret(new SharedSecret(secret, config.get(Settings.CLUSTER_AUTHENTICATION)));
         }
         return links;
     }
@@ -55,16 +81,13 @@ public final class PeerSecurity {
     public static Optional<ListenAddress> openPort(NodeConfig config, int node) {
         return Optional.ofNullable(config.get(Settings.CLUSTER_NODES).get(node))
                 .map(named -> config.get(Settings.CLUSTER_BIND).orElse(named))
-                .filter(own -> isOpen(config, own));
+                .filter(own -> !rejectsOtherHosts(config) && !own.isLoopback());
     }
 
-    private static boolean isOpen(NodeConfig config, ListenAddress own) {
-        if (config.get(Settings.CLUSTER_TLS.enabled())
-                || !config.get(Settings.CLUSTER_SECRET).isEmpty()) {
-            return false;
-        }
-        InetSocketAddress address = new InetSocketAddress(own.host(), own.port());
-        return address.isUnresolved() || !address.getAddress().isLoopbackAddress();
+    private static boolean rejectsOtherHosts(NodeConfig config) {
+        return config.get(Settings.CLUSTER_TLS.enabled())
+                || (!config.get(Settings.CLUSTER_SECRET).isEmpty()
+                        && config.get(Settings.CLUSTER_AUTHENTICATION) == Use.REQUIRED);
     }
 
     /** Host names are not verified: nodes move, and any certificate from the cluster's CA identifies a node. */

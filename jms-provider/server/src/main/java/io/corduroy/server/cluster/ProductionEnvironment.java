@@ -19,7 +19,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /** The production environment: TCP links to the other nodes, and JGroups for failure detection. */
 final class ProductionEnvironment implements Surroundings {
@@ -30,7 +29,6 @@ final class ProductionEnvironment implements Surroundings {
     private final Loops loops;
     private final Release release;
     private final SecureRandom random = new SecureRandom();
-    private @Nullable LinkOptions secured;
 
     ProductionEnvironment(NodeConfig config, Loops loops, Release release) {
         this.config = config;
@@ -55,7 +53,7 @@ final class ProductionEnvironment implements Surroundings {
 
     @Override
     public Peers peers(Hello hello, Map<Integer, ListenAddress> nodes, Peers.Listener listener) throws IOException {
-        LinkOptions secured = secured(hello.node(), nodes);
+        LinkOptions secured = PeerSecurity.links(config);
         ListenAddress bind = bindAddress(hello.node(), nodes);
         OwnHostName.await(Objects.requireNonNull(nodes.get(hello.node())).host());
         OwnHostName.awaitLocal(bind.host());
@@ -73,15 +71,6 @@ final class ProductionEnvironment implements Surroundings {
         return bind.orElse(Objects.requireNonNull(nodes.get(node)));
     }
 
-    private LinkOptions secured(int node, Map<Integer, ListenAddress> nodes) {
-        LinkOptions known = secured;
-        if (known == null) {
-            known = PeerSecurity.links(config, bindAddress(node, nodes)); // cached, so that it warns only once
-            secured = known;
-        }
-        return known;
-    }
-
     @Override
     public Watch watch(int node, Map<Integer, ListenAddress> nodes, Consumer<List<Integer>> onView) throws IOException {
         ListenAddress own = Objects.requireNonNull(nodes.get(node));
@@ -97,7 +86,7 @@ final class ProductionEnvironment implements Surroundings {
                 others,
                 config.get(Settings.CLUSTER_DISCOVERY),
                 config.get(Settings.CLUSTER_STACK),
-                secured(node, nodes),
+                PeerSecurity.links(config),
                 bind.equals(own)
                         ? Optional.empty()
                         : Optional.of(InetSocketAddress.createUnresolved(own.host(), own.port() + 1)));

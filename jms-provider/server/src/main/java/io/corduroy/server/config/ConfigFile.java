@@ -1,10 +1,8 @@
 package io.corduroy.server.config;
 
 import io.corduroy.protocol.DestinationSetting;
-import io.corduroy.protocol.DestinationSpelling;
 import io.corduroy.protocol.NearestName;
 import io.corduroy.protocol.SettingTable;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -32,14 +30,11 @@ final class ConfigFile {
     private static final Set<String> NULLS = Set.of("", "~", "null", "Null", "NULL");
     private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{[A-Za-z_][^}]*}|^\\$[A-Z_][A-Z0-9_]*(/|$)");
 
-    private static final Pattern WHOLE_PLACEHOLDER = Pattern.compile("\\$\\{[A-Za-z_][^}]*}");
-
     private final String name;
     private final String source;
     private final Map<Setting<?>, Object> values = new LinkedHashMap<>();
     private final Map<String, Integer> linesOfKeys = new HashMap<>();
     private final List<DestinationRule> rules = new ArrayList<>();
-    private final List<String> warnings = new ArrayList<>();
 
     private ConfigFile(String name, String source) {
         this.name = name;
@@ -79,10 +74,6 @@ final class ConfigFile {
         return rules;
     }
 
-    List<String> warnings() {
-        return warnings;
-    }
-
     static boolean hasPlaceholder(String text) {
         return PLACEHOLDER.matcher(text).find();
     }
@@ -120,38 +111,22 @@ final class ConfigFile {
         boolean isList = setting.equals(Settings.CLUSTER_NODES) || setting.defaultValue() instanceof List;
         for (Node item : isList && node instanceof SequenceNode list ? list.getValue() : List.of(node)) {
             parts.add(scalar(setting.key(), item));
-            boolean isPath = setting.type().parse(scalar(setting.key(), item)).orElse(null) instanceof Optional<?> value
-                    && value.orElse(null) instanceof Path;
             checkPlaceholder(
-                    setting.key(),
-                    item,
-                    isPath,
-                    "remove it and set the environment variable " + setting.environmentVariable());
+                    setting.key(), item, "remove it and set the environment variable " + setting.environmentVariable());
         }
         String text = String.join(", ", parts);
-        DestinationSpelling.ofSetting(setting.name(), text).ifPresent(warning -> warn(node, warning));
+        Literals.checkValue(setting.name(), text, at(node));
         return text;
     }
 
-    private void warn(Node where, String warning) {
-        warnings.add(at(where) + ": " + warning);
-    }
-
-    /**
-     * Rejects a placeholder in a path or as the whole value. Anything else may be a password or a name, and draws only a
-     * warning. The source text is checked too, so that a YAML escape can express a literal dollar sign.
-     */
-    private void checkPlaceholder(String key, Node node, boolean isPath, String remedy) {
+    /** The source text is checked too, so that a YAML escape can express a literal dollar sign. */
+    private void checkPlaceholder(String key, Node node, String remedy) {
         int start =
                 source.offsetByCodePoints(0, node.getStartMark().orElseThrow().getIndex());
         int end = source.offsetByCodePoints(0, node.getEndMark().orElseThrow().getIndex());
         if (hasPlaceholder(scalar(key, node)) && source.substring(start, end).contains("$")) {
-            String advice = remedy + " (for a literal $, write \\x24 inside double quotes)";
-            if (isPath || WHOLE_PLACEHOLDER.matcher(scalar(key, node)).matches()) {
-                throw new ConfigException(
-                        at(node) + ": " + key + " contains a placeholder, which is not expanded; " + advice);
-            }
-            warnings.add(at(node) + ": " + key + " is taken literally; if it contains a placeholder, " + advice);
+            throw new ConfigException(at(node) + ": " + key + " contains a placeholder, which is not expanded; "
+                    + remedy + " (for a literal $, write \\x24 inside double quotes)");
         }
     }
 
@@ -175,31 +150,32 @@ final class ConfigFile {
             Integer before = linesOfKeys.put(
                     Settings.DESTINATION_RULES + "[" + rules.size() + "]." + key, lineOf(entry.getKeyNode()));
             if (before != null) {
-                warnings.add(at(entry.getKeyNode()) + ": " + key + " overrides the value in line " + before);
+                throw new ConfigException(at(entry.getKeyNode()) + ": " + key + " is already set in line " + before);
             }
-            checkPlaceholder(key, entry.getValueNode(), false, "write the value itself");
+            checkPlaceholder(key, entry.getValueNode(), "write the value itself");
             if (key.equals(MATCH)) {
                 pattern = DestinationPattern.parse(text);
                 if (pattern.isEmpty()) {
                     throw new ConfigException(at(entry.getValueNode()) + ": match is \"" + text + "\"; allowed: "
                             + DestinationPattern.ALLOWED);
                 }
-                pattern.get().warning(MATCH).ifPresent(warning -> warn(entry.getValueNode(), warning));
+                Literals.check(pattern.get().mistake(MATCH), text, at(entry.getValueNode()));
                 continue;
             }
             Setting<?> setting = Settings.find(Settings.DESTINATION_DEFAULTS + "." + key)
                     .orElseThrow(() -> new ConfigException(at(entry.getKeyNode()) + ": unknown rule key \"" + key + "\""
                             + NearestName.hint(key, ruleKeys())));
             overrides.put(setting, setting.parse(text, at(entry.getValueNode())));
-            DestinationSpelling.ofSetting(key, text).ifPresent(warning -> warn(entry.getValueNode(), warning));
+            Literals.checkValue(key, text, at(entry.getValueNode()));
         }
         DestinationPattern found = pattern.orElseThrow(
                 () -> new ConfigException(at(node) + ": a rule needs \"match\": " + DestinationPattern.ALLOWED));
         for (DestinationSetting setting : DestinationSetting.values()) {
             if (!found.canUse(setting)
                     && overrides.keySet().stream().anyMatch(each -> each.name().equals(setting.key()))) {
-                warnings.add(at(node) + ": " + setting.key() + " has no effect in the rule for \"" + found
-                        + "\"; it applies to " + SettingTable.typesOf(setting));
+                throw new ConfigException(at(node) + ": " + setting.key() + " has no effect in the rule for \"" + found
+                        + "\"; it applies to " + SettingTable.typesOf(setting)
+                        + ", so correct the pattern or remove it");
             }
         }
         rules.add(new DestinationRule(found, overrides));

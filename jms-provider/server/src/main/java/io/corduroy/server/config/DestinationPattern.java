@@ -39,8 +39,9 @@ public final class DestinationPattern {
     }
 
     static Optional<DestinationPattern> parse(String text) {
-        boolean byWords = text.startsWith(WORDS);
-        String rest = text.substring(byWords ? WORDS.length() : 0);
+        String plain = Literals.unmarked(text);
+        boolean byWords = plain.startsWith(WORDS);
+        String rest = plain.substring(byWords ? WORDS.length() : 0);
         Optional<Boolean> queues = rest.startsWith("queue:")
                 ? Optional.of(true)
                 : rest.startsWith("topic:") ? Optional.of(false) : Optional.empty();
@@ -57,7 +58,7 @@ public final class DestinationPattern {
     }
 
     /** Says why the pattern probably does not match what its author meant. */
-    Optional<String> warning(String key) {
+    Optional<String> mistake(String key) {
         Matcher words = TYPED_WORDS.matcher(text);
         boolean byWords = words.lookingAt();
         String meant = DestinationSpelling.withKind(byWords ? words.group(1) + text.substring(words.end()) : text);

@@ -11,26 +11,26 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Finds environment variables that look like misspelled settings. */
+/** Refuses environment variables that look like misspelled settings. */
 final class EnvironmentCheck {
 
     private static final String PREFIX = "CORDUROY_";
 
     /** Kubernetes defines these for every service whose name begins with "corduroy". */
     private static final Pattern SERVICE_LINK =
-            Pattern.compile("_SERVICE_(HOST|PORT)|_PORT_\\d+_(TCP|UDP)|_PORT=(tcp|udp)://");
+            Pattern.compile("_SERVICE_(HOST|PORT)|_PORT_\\d+_(TCP|UDP|SCTP)|_PORT=(tcp|udp|sctp)://");
 
     private EnvironmentCheck() {}
 
-    /** One warning per variable. Values are left out, because they may be secrets. */
-    static List<String> warnings(Map<String, String> environment) {
+    /** Throws a {@link ConfigException} with a line per variable. Values are left out, because they may be secrets. */
+    static void check(Map<String, String> environment) {
         List<String> known = Stream.concat(
                         Settings.ALL.stream().map(Setting::environmentVariable),
                         Settings.ALL.stream()
                                 .filter(Secrets::isSecret)
                                 .map(secret -> secret.environmentVariable() + Secrets.VARIABLE_SUFFIX))
                 .toList();
-        List<String> warnings = new ArrayList<>();
+        List<String> mistakes = new ArrayList<>();
         new TreeMap<>(environment).forEach((variable, value) -> {
             String upper = variable.toUpperCase(Locale.ROOT);
             if (upper.startsWith(PREFIX)
@@ -38,11 +38,13 @@ final class EnvironmentCheck {
                     && !variable.equals("CORDUROY_LOG_FORMAT") // read by the command line
                     && !SERVICE_LINK.matcher(variable + "=" + value).find()) {
                 hint(upper.substring(PREFIX.length()), known)
-                        .ifPresent(hint -> warnings.add("environment variable " + Printable.line(variable)
-                                + " is not a setting and is ignored; " + hint));
+                        .ifPresent(hint -> mistakes.add("environment variable " + Printable.line(variable)
+                                + " is not a setting, so correct or unset it; " + hint));
             }
         });
-        return warnings;
+        if (!mistakes.isEmpty()) {
+            throw new ConfigException(String.join(System.lineSeparator(), mistakes));
+        }
     }
 
     /** Empty if the name is neither close to a setting nor in one of the sections. */

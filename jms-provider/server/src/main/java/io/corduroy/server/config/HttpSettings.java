@@ -10,8 +10,11 @@ public final class HttpSettings {
             Optional.empty(),
             "Serve metrics, health checks, the management API and the console at this address. Empty: off.");
 
-    public static final Setting<Boolean> TLS =
-            Setting.of("http.tls", ValueType.flag(), false, "Serve HTTPS with the certificate of the tls section.");
+    public static final Setting<Optional<Boolean>> TLS = Setting.of(
+            "http.tls",
+            ValueType.flagOr("auto"),
+            Optional.empty(),
+            "Serve HTTPS with the certificate of the tls section. auto: if tls.enabled is set.");
 
     public static final Setting<String> ALLOWED_HOSTS = Setting.of(
             "http.allowed-hosts",
@@ -23,7 +26,7 @@ public final class HttpSettings {
             "http.metrics-users",
             ValueType.text("user names separated by semicolons, or * for every authenticated user"),
             "",
-            "Users who may read /metrics at http.address. Empty: it needs no login.");
+            "With authentication: the only users who may read /metrics; they need no right. Empty: the users who have the right monitor.");
 
     public static final Setting<Boolean> JOLOKIA = Setting.of(
             "http.jolokia",
@@ -32,4 +35,9 @@ public final class HttpSettings {
             "Serve queue depths in Jolokia's protocol at /api/jolokia and /console/jolokia, for tools written for ActiveMQ.");
 
     private HttpSettings() {}
+
+    /** Whether {@link #ADDRESS} serves HTTPS. */
+    public static boolean usesTls(NodeConfig config) {
+        return config.get(TLS).orElseGet(() -> config.get(Settings.TLS_ENABLED));
+    }
 }

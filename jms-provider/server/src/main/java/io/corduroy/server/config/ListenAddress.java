@@ -1,5 +1,6 @@
 package io.corduroy.server.config;
 
+import java.net.InetSocketAddress;
 import java.util.Optional;
 
 /**
@@ -30,6 +31,12 @@ public record ListenAddress(String host, int port) {
         } catch (NumberFormatException e) {
             return Optional.empty();
         }
+    }
+
+    /** Whether only this machine can reach it; false if the name does not resolve. It may wait for DNS. */
+    public boolean isLoopback() {
+        InetSocketAddress socket = new InetSocketAddress(host, port);
+        return !socket.isUnresolved() && socket.getAddress().isLoopbackAddress();
     }
 
     @Override

@@ -3,7 +3,6 @@ package io.corduroy.server.config;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.DestinationSettings;
-import io.corduroy.protocol.DestinationSpelling;
 import io.corduroy.protocol.InvalidArgumentException;
 import io.corduroy.protocol.QueueTemplates;
 import io.corduroy.server.text.TextLines;
@@ -17,13 +16,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** A node's immutable configuration. Later sources win: defaults, file, environment, {@code --set}, {@link #with}. */
 public final class NodeConfig {
 
-    private static final Logger LOG = LoggerFactory.getLogger(NodeConfig.class);
     private static final NodeConfig DEFAULTS = new NodeConfig(Map.of(), List.of());
 
     private final Map<Setting<?>, Object> values;
@@ -68,7 +64,6 @@ public final class NodeConfig {
      */
     public static NodeConfig parse(String name, String yaml) {
         ConfigFile file = ConfigFile.parse(name, yaml);
-        file.warnings().forEach(LOG::warn);
         return new NodeConfig(file.values(), file.rules());
     }
 
@@ -104,10 +99,10 @@ public final class NodeConfig {
                     .flatMap(rule -> rule.get(setting).stream())
                     .findFirst()
                     .orElseGet(() -> get(setting));
-            texts.put(setting.name(), text);
+            texts.put(setting.name(), Literals.unmarked(text));
             if (QueueTemplates.KEYS.contains(setting.name())) {
-                targets.add(get(setting));
-                rules.forEach(rule -> rule.get(setting).ifPresent(targets::add));
+                targets.add(Literals.unmarked(get(setting)));
+                rules.forEach(rule -> rule.get(setting).map(Literals::unmarked).ifPresent(targets::add));
             }
         }
         QueueTemplates.expand(destination, texts, targets);
@@ -193,13 +188,13 @@ public final class NodeConfig {
 
     /**
      * The same with what the environment says: {@code CORDUROY_LOG_SEGMENT_SIZE} sets {@code log.segment-size}. Other
-     * variables are ignored, with a warning if they look like a misspelled setting.
+     * variables are ignored.
      *
      * @param environment as of {@link System#getenv()}
-     * @throws ConfigException if a value is not allowed
+     * @throws ConfigException if a value is not allowed, or a variable looks like a misspelled setting
      */
     public NodeConfig withEnvironment(Map<String, String> environment) {
-        EnvironmentCheck.warnings(environment).forEach(LOG::warn);
+        EnvironmentCheck.check(environment);
         NodeConfig result = this;
         for (Setting<?> setting : Settings.ALL) {
             String text = environment.get(setting.environmentVariable());
@@ -287,7 +282,7 @@ public final class NodeConfig {
     }
 
     private NodeConfig withParsed(Setting<?> setting, String text, String where) {
-        DestinationSpelling.ofSetting(setting.name(), text).ifPresent(warning -> LOG.warn("{}: {}", where, warning));
+        Literals.checkValue(setting.name(), text, where);
         return withValue(setting, Secrets.parse(setting, text, where));
     }
 

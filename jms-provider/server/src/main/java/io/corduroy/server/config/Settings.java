@@ -4,6 +4,7 @@ import io.corduroy.membership.Discovery;
 import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.DestinationSettings;
 import io.corduroy.protocol.NearestName;
+import io.corduroy.transport.SharedSecret;
 import io.corduroy.transport.TlsOptions;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -131,6 +132,13 @@ public final class Settings {
             "Shared secret that authenticates nodes to each other; preferably set through the environment.",
             "It does not encrypt traffic; use cluster.tls for that.");
 
+    public static final Setting<SharedSecret.Use> CLUSTER_AUTHENTICATION = Setting.of(
+            "cluster.authentication",
+            ValueType.oneOf(SharedSecret.Use.class),
+            SharedSecret.Use.REQUIRED,
+            "required: peer ports beyond loopback need cluster.secret or cluster.tls. off: any host that reaches them can act as any user.",
+            "A running cluster gets a secret by going from off over optional to required; only the last rejects other hosts.");
+
     /** TLS between nodes. */
     public static final TlsSection CLUSTER_TLS = TlsSection.betweenNodes("cluster.tls");
 
@@ -170,7 +178,7 @@ public final class Settings {
             "listen.address",
             ValueType.address(),
             new ListenAddress("127.0.0.1", 9750),
-            "Bind address for clients. 0.0.0.0 means all interfaces; set up TLS and authentication first.");
+            "Bind address for clients. 0.0.0.0 means all interfaces. Beyond loopback, every listener needs authentication or login.anonymous.");
 
     public static final Setting<Optional<ListenAddress>> LISTEN_ADVERTISED = Setting.of(
             "listen.advertised",
@@ -211,7 +219,10 @@ public final class Settings {
             "Maximum unsent bytes per client connection. Dispatch to that client pauses above it.");
 
     public static final Setting<Boolean> TLS_ENABLED = Setting.of(
-            "tls.enabled", ValueType.flag(), false, "Use TLS for client connections (URL scheme corduroy+ssl).");
+            "tls.enabled",
+            ValueType.flag(),
+            false,
+            "Use TLS for client connections (URL scheme corduroy+ssl). The other tls settings are refused without it.");
 
     public static final Setting<Optional<Path>> TLS_CERTIFICATES = Setting.of(
             "tls.certificates",
@@ -270,7 +281,7 @@ public final class Settings {
             "login.anonymous",
             ValueType.flag(),
             false,
-            "With authentication: also accept connections without a user name.");
+            "Accept clients that do not log in: on listeners beyond loopback if authentication is off, and beside the users if it is on.");
 
     public static final Setting<Boolean> LOGIN_POPULATE_USER_ID = Setting.of(
             "login.populate-user-id",
@@ -384,7 +395,7 @@ public final class Settings {
             "metrics.http-port",
             ValueType.integerOr("off", 1, 65_535),
             0,
-            "Serve Prometheus metrics at http://127.0.0.1:PORT/metrics.");
+            "Serve Prometheus metrics at http://127.0.0.1:PORT/metrics, to the same users as at http.address.");
 
     public static final Setting<Integer> METRICS_MAX_DESTINATIONS = Setting.of(
             "metrics.max-destinations",
@@ -430,7 +441,8 @@ public final class Settings {
             CLUSTER_COPY_RATE,
             CLUSTER_SCRUB_RATE,
             CLUSTER_SCRUB_INTERVAL,
-            CLUSTER_SECRET);
+            CLUSTER_SECRET,
+            CLUSTER_AUTHENTICATION);
 
     private static final List<Setting<?>> BEFORE_DESTINATIONS = List.of(
             LISTEN_ADDRESS,

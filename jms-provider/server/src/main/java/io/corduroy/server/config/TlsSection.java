@@ -6,6 +6,7 @@ import io.corduroy.transport.TlsOptions.PemFiles;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The TLS settings of either client links or links between nodes.
@@ -68,6 +69,14 @@ public record TlsSection(
     /** All of them, in order. */
     List<Setting<?>> all() {
         return List.of(enabled, certificates, privateKey, keyPassword, keyStore, keyStorePassword, trusted);
+    }
+
+    /** The first setting that has a value although only TLS would use it. */
+    public Optional<String> firstGiven(NodeConfig config) {
+        return Stream.of(certificates, privateKey, keyStore, trusted)
+                .filter(file -> config.get(file).isPresent())
+                .map(Setting::key)
+                .findFirst();
     }
 
     /**

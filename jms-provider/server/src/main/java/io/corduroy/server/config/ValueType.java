@@ -57,6 +57,16 @@ public final class ValueType<T> {
         return new ValueType<>("true or false", BooleanText::parseYaml, String::valueOf);
     }
 
+    /** A flag, or a word that leaves it open. */
+    static ValueType<Optional<Boolean>> flagOr(String word) {
+        return new ValueType<>(
+                word + ", true or false",
+                text -> text.equalsIgnoreCase(word)
+                        ? Optional.of(Optional.empty())
+                        : BooleanText.parseYaml(text).map(Optional::of),
+                value -> value.map(String::valueOf).orElse(word));
+    }
+
     static ValueType<Integer> integer(int min, int max) {
         return new ValueType<>(
                 min + " to " + max,

@@ -28,7 +28,7 @@ public enum ProblemKind {
             "Let this node reach the former source. If that is fenced by hand or gone for good, delete source-to-fence in the data directory."),
     PEER_PORT_OPEN(
             false,
-            "Set cluster.secret or cluster.tls on every node. Until then, only a firewall keeps other hosts from joining and reading all messages."),
+            "Give the cluster a secret and remove cluster.authentication, by the steps in docs/clustering.md. Until then, only a firewall keeps other hosts from joining and reading all messages."),
     CLOCK_SKEW(
             false,
             "Synchronize the clocks; no restart is needed. Until then, messages expire or fall due at the wrong time."),

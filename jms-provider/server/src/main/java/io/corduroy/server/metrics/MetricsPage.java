@@ -3,10 +3,12 @@ package io.corduroy.server.metrics;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
-import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.util.Objects;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -40,19 +42,41 @@ final class MetricsPage implements AutoCloseable {
         }
     }
 
-    void serve(Supplier<String> text, Executor thread) {
-        server.createContext("/metrics", exchange -> response(exchange, text.get()));
+    void serve(Supplier<String> text, ScrapeCheck check, Executor thread) {
+        server.createContext("/metrics", exchange -> {
+            String authorization = exchange.getRequestHeaders().getFirst("Authorization");
+            InetSocketAddress peer = exchange.getRemoteAddress();
+            CompletionStage<?> unused = check.refusal(
+                            Objects.requireNonNullElse(authorization, ""), peer.getHostString() + ":" + peer.getPort())
+                    .thenAcceptAsync(
+                            refusal -> respond(
+                                    exchange,
+                                    refusal.map(ScrapeCheck.Refusal::status).orElse(200),
+                                    refusal.map(ScrapeCheck.Refusal::reason).orElseGet(text)),
+                            thread)
+                    .whenComplete((done, failure) -> {
+                        if (failure != null) {
+                            LOG.debug("could not serve the metrics", failure);
+                        }
+                        exchange.close();
+                    });
+        });
         server.setExecutor(thread);
         server.start();
         LOG.info("metrics: url=http:/{}/metrics", server.getAddress());
     }
 
-    private static void response(HttpExchange exchange, String text) throws IOException {
+    private static void respond(HttpExchange exchange, int status, String text) {
         byte[] body = text.getBytes(StandardCharsets.UTF_8);
         exchange.getResponseHeaders().add("Content-Type", "text/plain; version=0.0.4; charset=utf-8");
-        exchange.sendResponseHeaders(200, body.length == 0 ? -1 : body.length);
-        try (OutputStream out = exchange.getResponseBody()) {
-            out.write(body);
+        if (status == 401) {
+            exchange.getResponseHeaders().add("WWW-Authenticate", "Basic realm=\"Corduroy\"");
+        }
+        try {
+            exchange.sendResponseHeaders(status, body.length == 0 ? -1 : body.length);
+            exchange.getResponseBody().write(body);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.function.Supplier;
 
-/** Serves a mirror's metrics in the Prometheus text format. */
+/** Serves a mirror's metrics in the Prometheus text format. They name nothing, so like health checks they need no login. */
 public final class MirrorMetrics implements AutoCloseable {
 
     private final MetricsPage page;
@@ -23,7 +23,7 @@ public final class MirrorMetrics implements AutoCloseable {
      */
     public MirrorMetrics(String setting, InetSocketAddress address, Supplier<Snapshot> source) throws IOException {
         page = MetricsPage.listen(setting, address);
-        page.serve(() -> PrometheusText.of(source.get()), Runnable::run);
+        page.serve(() -> PrometheusText.of(source.get()), ScrapeCheck.OPEN, Runnable::run);
     }
 
     @Override

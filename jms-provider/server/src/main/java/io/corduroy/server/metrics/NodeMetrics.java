@@ -71,26 +71,28 @@ public final class NodeMetrics implements AutoCloseable {
     public static NodeMetrics start(
             Supplier<CompletableFuture<NodeSnapshot>> source, Optional<String> jmxPlace, int httpPort)
             throws IOException {
-        return start(source, List::of, jmxPlace, httpPort);
+        return start(source, List::of, jmxPlace, httpPort, ScrapeCheck.OPEN);
     }
 
     /**
      * The same with problems, which stay current while a stalled event loop holds up the snapshots.
      *
      * @param problems must not block
+     * @param check guards the port
      */
     public static NodeMetrics start(
             Supplier<CompletableFuture<NodeSnapshot>> source,
             Supplier<List<Problem>> problems,
             Optional<String> jmxPlace,
-            int httpPort)
+            int httpPort,
+            ScrapeCheck check)
             throws IOException {
         if (httpPort > 0) {
             requirePrometheusRegistry();
         }
         Optional<MetricsPage> page = httpPort > 0 ? Optional.of(MetricsPage.listen(httpPort)) : Optional.empty();
         NodeMetrics metrics = new NodeMetrics(source, problems, jmxPlace, page);
-        page.ifPresent(served -> served.serve(metrics::text, metrics.thread));
+        page.ifPresent(served -> served.serve(metrics::text, check, metrics.thread));
         metrics.sampleIn(SamplingInterval.MIN_MS);
         return metrics;
     }

@@ -30,6 +30,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("slow")
 class PeerSecurityTest {
@@ -64,7 +66,7 @@ class PeerSecurityTest {
                 new Hello(Release.present("test"), 0, "test", node, 1, node, "", 0),
                 nodes,
                 loops,
-                PeerSecurity.links(config(assignments), new ListenAddress("127.0.0.1", 1)),
+                PeerSecurity.links(config(assignments)),
                 1 << 20,
                 new Peers.Listener() {
                     @Override
@@ -101,6 +103,16 @@ class PeerSecurityTest {
         String[] both = {TLS[0], TLS[1], TLS[2], SECRET};
         PeerLinks one = links(1, both);
         PeerLinks two = links(2, both);
+
+        assertIsHeard(one, 2, 1);
+        assertIsHeard(two, 1, 2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"none, off", "off, off", "off, optional", "optional, optional", "optional, required"})
+    void nodesOneStepApartOnTheWayToASecretHearEachOther(String earlier, String later) throws Exception {
+        PeerLinks one = earlier.equals("none") ? links(1) : links(1, SECRET, "cluster.authentication=" + earlier);
+        PeerLinks two = links(2, SECRET, "cluster.authentication=" + later);
 
         assertIsHeard(one, 2, 1);
         assertIsHeard(two, 1, 2);
@@ -159,7 +171,7 @@ class PeerSecurityTest {
 
     @Test
     void demandsCertificatesOfBothEnds() {
-        TlsOptions tls = PeerSecurity.links(config(TLS), first).tls().orElseThrow();
+        TlsOptions tls = PeerSecurity.links(config(TLS)).tls().orElseThrow();
 
         assertThat(tls.clientAuth()).isEqualTo(TlsOptions.ClientAuth.NEED);
         assertThat(tls.trusted()).isEqualTo(tls.identity());
@@ -167,12 +179,10 @@ class PeerSecurityTest {
 
     @Test
     void refusesSettingsThatProtectNothing() {
-        ListenAddress own = new ListenAddress("127.0.0.1", 1);
-
-        assertThatThrownBy(() -> PeerSecurity.links(config("cluster.secret=guess"), own))
+        assertThatThrownBy(() -> PeerSecurity.links(config("cluster.secret=guess")))
                 .isInstanceOf(ConfigException.class)
                 .hasMessageContaining("openssl rand -hex 32");
-        assertThatThrownBy(() -> PeerSecurity.links(config("cluster.tls.enabled=true"), own))
+        assertThatThrownBy(() -> PeerSecurity.links(config("cluster.tls.enabled=true")))
                 .isInstanceOf(ConfigException.class)
                 .hasMessageStartingWith("cluster.tls.enabled needs either cluster.tls.certificates");
     }
@@ -186,6 +196,8 @@ class PeerSecurityTest {
                 .isEmpty();
         assertThat(PeerSecurity.openPort(config(remote, "cluster.secret=0123456789abcdef"), 1))
                 .isEmpty();
+        assertThat(PeerSecurity.openPort(config(remote, SECRET, "cluster.authentication=optional"), 1))
+                .isPresent();
         assertThat(PeerSecurity.openPort(config(), 1)).isEmpty();
     }
 }

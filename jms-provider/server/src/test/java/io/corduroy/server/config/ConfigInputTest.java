@@ -42,10 +42,12 @@ class ConfigInputTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"#", ">"})
-    void foreignWildcardsDrawAWarning(String wildcard) {
-        ConfigFile file = ConfigFile.parse("c.yaml", "destinations.rules:\n- match: a.*\n- match: b." + wildcard);
-
-        assertThat(file.warnings()).singleElement().asString().contains("c.yaml:3:", "only * is a wildcard", "\"b.*\"");
+    void foreignWildcardsAreRefused(String wildcard) {
+        assertThatThrownBy(() -> parse("destinations.rules:\n- match: a.*\n- match: b." + wildcard))
+                .hasMessageContainingAll("c.yaml:3:", "only * is a wildcard", "\"b.*\"", "literal:b." + wildcard);
+        assertThat(parse("destinations.rules:\n- max-deliveries: 2\n  match: literal:queue:b." + wildcard)
+                        .sourcesOf(new DestinationName(DestinationName.Kind.QUEUE, "b." + wildcard)))
+                .containsKey("max-deliveries");
     }
 
     @ParameterizedTest
@@ -70,14 +72,12 @@ class ConfigInputTest {
         "Words: queue:q, words:queue:q",
         "queue:words:q, words:queue:q"
     })
-    void anotherSpellingOfAKindDrawsAWarningAndMatchesWhatItDid(String typed, String meant) {
+    void anotherSpellingOfAKindIsRefusedUnlessItIsLiteral(String typed, String meant) {
         String yaml = "destinations.rules:\n- max-deliveries: 2\n  match: '" + typed + "'";
 
-        assertThat(ConfigFile.parse("c.yaml", yaml).warnings())
-                .singleElement()
-                .asString()
-                .contains("c.yaml:3:", "did you mean \"" + meant + "\"?");
-        assertThat(parse(yaml).sourcesOf(QUEUE)).isEmpty();
+        assertThatThrownBy(() -> parse(yaml)).hasMessageContainingAll("c.yaml:3:", "did you mean \"" + meant + "\"?");
+        String printed = parse(yaml.replace("match: '", "match: 'literal:")).toYaml();
+        assertThat(parse(printed).sourcesOf(QUEUE)).containsEntry("max-deliveries", "defaults");
     }
 
     @ParameterizedTest
@@ -88,12 +88,9 @@ class ConfigInputTest {
         "TempQueue:*, no kind",
         "'queue:a,queue:b', one pattern"
     })
-    void aPatternThatOnlyLooksValidDrawsAWarning(String typed, String advice) {
-        assertThat(ConfigFile.parse("c.yaml", "destinations.rules:\n- match: '" + typed + "'")
-                        .warnings())
-                .singleElement()
-                .asString()
-                .contains("c.yaml:2:", advice);
+    void aPatternThatOnlyLooksValidIsRefused(String typed, String advice) {
+        assertThatThrownBy(() -> parse("destinations.rules:\n- match: '" + typed + "'"))
+                .hasMessageContainingAll("c.yaml:2:", advice);
     }
 
     @ParameterizedTest
@@ -111,10 +108,9 @@ class ConfigInputTest {
                 "queues.*",
                 "words:topic:a.#"
             })
-    void aCorrectPatternDrawsNoWarning(String typed) {
-        assertThat(ConfigFile.parse("c.yaml", "destinations.rules:\n- match: '" + typed + "'")
-                        .warnings())
-                .isEmpty();
+    void aCorrectPatternIsAccepted(String typed) {
+        assertThat(parse("destinations.rules:\n- match: '" + typed + "'").rules())
+                .hasSize(1);
     }
 
     @ParameterizedTest
@@ -130,33 +126,63 @@ class ConfigInputTest {
         "dead-letter-queue, queue://DLQ, did you mean \"DLQ\"?",
         "expiry-queue, queue:old.{name}, did you mean \"old.{name}\"?"
     })
-    void aTargetQueueThatIsProbablyNoNameDrawsAWarning(String key, String value, String advice) {
+    void aTargetQueueThatIsProbablyNoNameIsRefused(String key, String value, String advice) {
         String line = key + ": " + value;
-        ConfigFile file = ConfigFile.parse(
-                "c.yaml", "destinations:\n  defaults:\n    " + line + "\n  rules:\n  - match: a\n    " + line);
 
-        assertThat(file.warnings())
-                .satisfiesExactly(
-                        first -> assertThat(first).contains("c.yaml:3:", key, advice),
-                        second -> assertThat(second).contains("c.yaml:6:", key, advice));
+        assertThatThrownBy(() -> parse("destinations:\n  defaults:\n    " + line))
+                .hasMessageContainingAll("c.yaml:3:", key, advice, "literal:");
+        assertThatThrownBy(() -> parse("destinations.rules:\n- match: a\n  " + line))
+                .hasMessageContainingAll("c.yaml:3:", key, advice, "literal:");
     }
 
     @Test
-    void aRepeatedKeyInARuleDrawsAWarning() {
-        assertThat(ConfigFile.parse("c.yaml", "destinations.rules:\n- match: a\n  match: b")
-                        .warnings())
-                .singleElement()
-                .asString()
-                .contains("c.yaml:3:", "line 2");
+    void aTargetQueueFromAFlagOrVariableIsCheckedToo() {
+        assertThatThrownBy(() -> NodeConfig.defaults().withAssignment("destinations.defaults.expiry-queue=none"))
+                .hasMessageContaining("--set: expiry-queue");
+        assertThatThrownBy(() -> NodeConfig.defaults()
+                        .withEnvironment(Map.of("CORDUROY_DESTINATIONS_DEFAULTS_DEAD_LETTER_QUEUE", "queue:DLQ")))
+                .hasMessageContainingAll("_DEAD_LETTER_QUEUE: dead-letter-queue", "\"DLQ\"?");
+    }
+
+    @Test
+    void aLiteralTargetQueueSurvivesPrinting() {
+        NodeConfig config = parse(parse("destinations.rules:\n- match: q\n  dead-letter-queue: literal:q:{name}")
+                .withAssignment("destinations.defaults.expiry-queue=literal:none")
+                .toYaml());
+
+        assertThat(config.settingsOf(QUEUE).toMap())
+                .containsEntry("expiry-queue", "none")
+                .containsEntry("dead-letter-queue", "q:q");
+    }
+
+    @Test
+    void aRepeatedKeyInARuleIsRefused() {
+        assertThatThrownBy(() -> parse("destinations.rules:\n- match: a\n  match: b"))
+                .hasMessageContainingAll("c.yaml:3:", "line 2");
+    }
+
+    @Test
+    void aSettingWithoutEffectInARuleIsRefused() {
+        assertThatThrownBy(() -> parse("destinations.rules:\n- match: queue:a\n  stream: true"))
+                .hasMessageContainingAll("c.yaml:2:", "stream has no effect");
     }
 
     @ParameterizedTest
-    @CsvSource({"$ecret,0", "$ECRET,1", "$K9/x,1", "a${b}c,1", "~/x,0"})
-    void secretsThatResemblePlaceholdersAreLiteral(String secret, int warnings) {
-        ConfigFile file = ConfigFile.parse("c.yaml", "cluster.secret: " + secret);
+    @ValueSource(strings = {"$ecret", "~/x"})
+    void otherSecretsAreLiteral(String secret) {
+        assertThat(parse("cluster.secret: " + secret).get(Settings.CLUSTER_SECRET))
+                .isEqualTo(secret);
+    }
 
-        assertThat(file.values()).containsEntry(Settings.CLUSTER_SECRET, secret);
-        assertThat(file.warnings()).hasSize(warnings).noneMatch(warning -> warning.contains(secret));
+    @ParameterizedTest
+    @ValueSource(strings = {"$ECRET", "$K9/x", "a${b}c"})
+    void secretsThatResemblePlaceholdersNeedAnEscape(String secret) {
+        assertThatThrownBy(() -> parse("cluster.secret: " + secret))
+                .hasMessageContaining("\\x24")
+                .hasMessageNotContaining(secret);
+        assertThat(parse("cluster.secret: \"" + secret.replace("$", "\\x24") + "\"")
+                        .get(Settings.CLUSTER_SECRET))
+                .isEqualTo(secret);
     }
 
     @Test
@@ -202,15 +228,14 @@ class ConfigInputTest {
     @ParameterizedTest
     @CsvSource({
         "CORDUROY_TLS_ENABLE,CORDUROY_TLS_ENABLED",
+        "CORDUROY_LOGIN_USERS_FILE,CORDUROY_LOGIN_USERS",
         "corduroy_node_id,CORDUROY_NODE_ID",
         "CORDUROY_TLS_PEM,server config"
     })
-    void misspelledVariablesDrawAWarning(String variable, String hint) {
-        assertThat(EnvironmentCheck.warnings(Map.of(variable, "hidden")))
-                .singleElement()
-                .asString()
-                .contains(variable, hint)
-                .doesNotContain("hidden");
+    void misspelledVariablesAreRefused(String variable, String hint) {
+        assertThatThrownBy(() -> NodeConfig.defaults().withEnvironment(Map.of(variable, "hidden")))
+                .hasMessageContainingAll(variable, hint)
+                .hasMessageNotContaining("hidden");
     }
 
     @ParameterizedTest
@@ -225,11 +250,17 @@ class ConfigInputTest {
                 "PASSWORD",
                 "LOG",
                 "HOME",
-                "NODE_ID"
+                "LOG_FORMAT",
+                "PASSWORD_FILE",
+                "FROM_PASSWORD",
+                "CLASSPATH",
+                "VERSION",
+                "KAFKA_PORT",
+                "HTTP_SERVICE_PORT_WEB"
             })
-    void otherVariablesDrawNone(String name) {
-        assertThat(EnvironmentCheck.warnings(Map.of("CORDUROY_" + name, "tcp://127.0.0.1:1")))
-                .isEmpty();
+    void otherVariablesAreIgnored(String name) {
+        assertThat(NodeConfig.defaults().withEnvironment(Map.of("CORDUROY_" + name, "tcp://127.0.0.1:1")))
+                .isSameAs(NodeConfig.defaults());
     }
 
     private static NodeConfig parse(String yaml) {

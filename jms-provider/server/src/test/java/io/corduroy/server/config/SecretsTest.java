@@ -60,7 +60,6 @@ class SecretsTest {
             assertThat(NodeConfig.parse("c", config.toMaskedYaml()).get(Settings.CLUSTER_SECRET))
                     .isEqualTo(SECRET);
         }
-        assertThat(EnvironmentCheck.warnings(environment)).isEmpty();
     }
 
     @Test

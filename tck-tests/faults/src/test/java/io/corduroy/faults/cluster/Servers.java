@@ -69,6 +69,9 @@ public final class Servers implements AutoCloseable {
             List<String> options = new ArrayList<>();
             options.addAll(List.of("--set", "node.id=" + (nodes.size() + 1)));
             options.addAll(List.of("--set", "cluster.nodes=" + String.join(",", known)));
+            if (place.host.startsWith(Net.SUBNET)) { // the address of a network namespace is not loopback
+                options.addAll(List.of("--set", "login.anonymous=true", "--set", "cluster.secret=" + "0".repeat(16)));
+            }
             settings.apply(nodes.size() + 1).forEach(setting -> options.addAll(List.of("--set", setting)));
             String listen = (listenHost.isEmpty() ? place.host : listenHost) + ":" + place.clientPort;
             nodes.add(new BrokerProcess(place.enter, listen, place.data, jvmOptions, options));

@@ -88,7 +88,7 @@ final class Subject {
 
     /** The pattern of a rule for it alone. */
     String match() {
-        return cell.type() == DestinationType.WILDCARD ? "topic:" + base + ".>" : base;
+        return cell.type() == DestinationType.WILDCARD ? "literal:" + base + ".>" : base;
     }
 
     List<Map<String, String>> administer(AdminVerb verb, Map<String, String> arguments) throws JMSException {
