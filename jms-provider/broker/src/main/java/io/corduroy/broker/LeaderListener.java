@@ -33,6 +33,11 @@ record LeaderListener(Sends sends, Transactions transactions, Redelivery redeliv
     }
 
     @Override
+    public void onAborted(Transaction transaction) {
+        transactions.onAborted(transaction);
+    }
+
+    @Override
     public void onResting(Subscription subscription, int lane, long sequence, long dueMs) {
         redelivery.onDelayed(subscription, lane, sequence, dueMs);
         dispatcher.of(subscription).onResting(lane, sequence);

@@ -69,6 +69,8 @@ import io.corduroy.broker.transaction.Transactions;
 import io.corduroy.broker.transaction.XABranches;
 import io.corduroy.log.Durability;
 import io.corduroy.log.PartitionLog;
+import io.corduroy.log.SegmentInfo;
+import java.util.List;
 
 /**
  * Creates the components of one log partition and connects them. {@link PartitionEngine} passes events to them and
@@ -131,6 +133,7 @@ final class PartitionComponents {
                 new LaneMemory(config.laneMemoryBytes(), config.entriesPerChunk(), config.tuning(), log::read);
         state = new PartitionState(new LogLiveness(log), new LogLiveness(logs.transientLog()), lanes);
         state.readTransientFrom(logs.transientLog()::peek);
+        state.deletedSources().watch(() -> firstPositionOf(log), () -> firstPositionOf(logs.transientLog()));
         journal = new Journal(log, logs.transientLog(), state, config, replication, effects);
         PartitionContext context = new PartitionContext(partition, config, state, journal, effects);
         heldBack = new DeferredCommands(log, logs.transientLog(), state, journal, config.maxPendingBytes());
@@ -262,5 +265,10 @@ final class PartitionComponents {
         slices.resize(fitted.memoryBytes());
         administration.resize(fitted.memoryBytes());
         state.laneMemory().setAllowedBytes(fitted.laneMemoryBytes());
+    }
+
+    private static long firstPositionOf(PartitionLog log) {
+        List<SegmentInfo> segments = log.segments();
+        return segments.isEmpty() ? 0 : segments.get(0).basePosition();
     }
 }

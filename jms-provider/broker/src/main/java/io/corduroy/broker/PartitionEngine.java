@@ -556,6 +556,11 @@ public final class PartitionEngine {
         }
 
         @Override
+        public boolean isStandalone() {
+            return true;
+        }
+
+        @Override
         public boolean mayHandOut() {
             return true;
         }

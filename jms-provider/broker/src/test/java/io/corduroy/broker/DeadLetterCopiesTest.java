@@ -80,4 +80,27 @@ class DeadLetterCopiesTest {
                 .hasSize(inDurableLog ? 1 : 0);
         partition.assertRebuilt();
     }
+
+    @Test
+    void aTopicIsNotDeletedWhileItsDeadLettersAreOnTheirWay() {
+        TestPartition partition = TestPartition.atLevel(1);
+        TestClient client = TestClient.attached(partition);
+        TestClient operator = TestClient.attached(partition);
+        client.done(client.admin("topic.create", Map.of("name", "news", "max-deliveries", "1")));
+        int topic = client.open(TestClient.NEWS);
+        client.subscribe(1, topic, new SubscriptionSpec(SubscriptionSpec.Kind.UNSHARED, "", "", false), "");
+        client.send(client.producer(1), topic, "a", "b");
+        Map<String, String> deletion = Map.of("name", "news", "force", "true");
+
+        client.tell(new ClientFrame.Release(
+                1, client.nextRequest(), 1, 1, true, TestClient.rangesOf(client.takeDeliveries())));
+        ServerFrame.Failed refusal = operator.failed(operator.admin("topic.delete", deletion));
+        operator.done(operator.admin("topic.delete", deletion));
+
+        assertThat(refusal.text()).contains("dead letters");
+        client.consume(3, client.open(new DestinationName(DestinationName.Kind.QUEUE, "DLQ")), 10);
+        assertThat(client.takeDeliveries())
+                .extracting(each -> each.origin().destination())
+                .containsExactly("topic://news", "topic://news");
+    }
 }

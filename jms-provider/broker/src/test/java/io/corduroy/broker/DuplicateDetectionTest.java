@@ -2,6 +2,7 @@ package io.corduroy.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.protocol.BranchId;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame;
@@ -12,6 +13,8 @@ import io.corduroy.protocol.message.MessageFields;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A message that says by its duplicate id that it was sent before is confirmed and not there a second time. */
 class DuplicateDetectionTest {
@@ -182,10 +185,74 @@ class DuplicateDetectionTest {
         partition.assertRebuilt();
 
         client.done(new ClientFrame.Commit(1, client.nextRequest(), 2, 1, 2, 0));
-        client.done(client.commit(1, 1, 0));
+        ServerFrame.Failed second = client.failed(client.commit(1, 1, 0));
 
+        assertThat(second.code()).isEqualTo(ErrorCode.TRANSACTION_ROLLED_BACK);
+        assertThat(second.text()).contains("duplicate id", "orders", "before");
         assertThat(everything(queue)).containsExactly("sooner", "with it");
         partition.assertRebuilt();
+    }
+
+    /** Sends the order "1", and a charge without an ID, in a transaction of a session. */
+    private void book(int session, long transaction) {
+        producer = client.producer(session);
+        client.tell(named(queue, transaction, true, "1", "order"));
+        client.sendIn(transaction, producer, queue, "charge");
+    }
+
+    @Test
+    void theSecondRollsBackAlsoWhileTheCommitOfTheFirstIsNotYetDurable() {
+        book(1, 1);
+        book(2, 1);
+
+        client.tell(client.commit(1, 2, 0));
+        ServerFrame.Failed second = client.failed(new ClientFrame.Commit(1, client.nextRequest(), 2, 1, 2, 0));
+
+        assertThat(second.code()).isEqualTo(ErrorCode.TRANSACTION_ROLLED_BACK);
+        assertThat(everything(queue)).containsExactly("order", "charge");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, true", "true, false", "false, true", "false, false"})
+    void aPreparedBranchKeepsItsIdsUntilItIsDecided(boolean crash, boolean commit) {
+        BranchId first = new BranchId(7, new byte[] {1}, new byte[] {1});
+        BranchId second = new BranchId(7, new byte[] {2}, new byte[] {1});
+        book(1, 2);
+        book(2, 2);
+        book(3, 1);
+        client.done(client.prepare(first, 1, 2, 2, 0, 1));
+        if (crash) {
+            partition.engine.checkpoint();
+            partition.settle();
+            partition.crash();
+            client.attach();
+        }
+
+        ServerFrame.Failed meanwhile = client.failed(client.prepare(second, 2, 2, 2, 0, 1));
+        client.decide(first, commit);
+        ClientFrame.Commit third = new ClientFrame.Commit(1, client.nextRequest(), 3, 1, 2, 0);
+
+        assertThat(meanwhile.code()).isEqualTo(ErrorCode.TRANSACTION_ROLLED_BACK);
+        assertThat(meanwhile.text()).contains("not decided yet");
+        if (commit) {
+            client.failed(third);
+        } else {
+            client.done(third);
+        }
+        assertThat(everything(queue)).containsExactly("order", "charge");
+        partition.assertRebuilt();
+    }
+
+    @Test
+    void aTransactionRollsBackIfASendOutsideItHasUsedItsId() {
+        long plain = client.producer(2);
+        book(1, 1);
+        producer = plain;
+        send("1", "outside");
+
+        client.failed(client.commit(1, 2, 0));
+
+        assertThat(everything(queue)).containsExactly("outside");
     }
 
     @Test

@@ -270,6 +270,72 @@ class TopicMovesTest {
         assertThat(mayHaveSubscribed()).isTrue();
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void noSubscriptionBeginsWhileATransactionThatOverlapsTheMoveStaysOpen(boolean crash) {
+        gather();
+        publisher.sendIn(1, producer, topic, "overlapping");
+        forget(publisher);
+        partition.advance(partition.config.graceMs() + 5_100);
+        assertThat(subscriber.take(ServerFrame.Failed.class).text()).contains("transaction", "a.b");
+        if (crash) {
+            partition.crash();
+            publisher.attach();
+            subscriber.attach();
+        }
+
+        gather();
+        assertThat(mayHaveSubscribed()).isFalse();
+        publisher.done(publisher.commit(1, 1, 0));
+        partition.advance(100);
+
+        assertThat(mayHaveSubscribed()).isTrue();
+    }
+
+    private ClientFrame.Send grouped() {
+        return publisher.draft(producer, topic, "grouped").groupId("g").frame();
+    }
+
+    @Test
+    void aPatternIsRefusedIfATopicWithGroupsCannotMove() {
+        publisher.subscribe(1, topic, DURABLE, "");
+        publisher.ask(grouped(), ServerFrame.SendConfirmed.class);
+
+        gather();
+
+        ServerFrame.Failed refusal = subscriber.take(ServerFrame.Failed.class);
+        assertThat(refusal.code()).isEqualTo(ErrorCode.IN_USE);
+        assertThat(refusal.text()).contains("a.b", "--layout gathered", "layout: hashed");
+    }
+
+    @Test
+    void aTopicThatCouldNotMoveRefusesItsFirstGroup() {
+        publisher.subscribe(1, topic, DURABLE, "");
+        gather();
+        assertThat(mayHaveSubscribed()).isTrue();
+        subscriber.subscribe(1, wildcard, NON_DURABLE, "");
+
+        ServerFrame.SendRejected refusal = publisher.ask(grouped(), ServerFrame.SendRejected.class);
+
+        assertThat(refusal.text()).contains("a.b", "a.*", "layout: hashed");
+        publisher.send(producer, topic, "plain");
+        assertThat(subscriber.takeTexts()).containsExactly("plain");
+    }
+
+    @Test
+    void aPatternThatAlreadyGetsATopicsGroupsKeepsWorking() {
+        publisher.subscribe(1, topic, DURABLE, "");
+        publisher.ask(grouped(), ServerFrame.SendConfirmed.class);
+        subscriber.subscribe(1, wildcard, NON_DURABLE, "");
+        subscriber.received.clear();
+
+        gather();
+        publisher.ask(grouped(), ServerFrame.SendConfirmed.class);
+
+        assertThat(mayHaveSubscribed()).isTrue();
+        assertThat(subscriber.takeTexts()).containsExactly("grouped");
+    }
+
     @Test
     void aTransactionThatStaysOpenKeepsItsTopicHereAndReachesTheSubscription() {
         publisher.sendIn(1, producer, topic, "long");

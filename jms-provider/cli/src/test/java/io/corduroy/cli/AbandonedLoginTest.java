@@ -79,7 +79,8 @@ class AbandonedLoginTest {
                         1_000,
                         100,
                         100,
-                        0),
+                        0,
+                        false),
                 4);
     }
 

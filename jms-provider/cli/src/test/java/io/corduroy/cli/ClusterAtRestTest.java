@@ -10,9 +10,8 @@ import io.corduroy.server.config.ConfigException;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.config.Settings;
 import io.corduroy.transport.LocalPorts;
-import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
-import jakarta.jms.Message;
+import jakarta.jms.JMSRuntimeException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -357,27 +356,25 @@ class ClusterAtRestTest {
     }
 
     @Test
-    void aConnectionGoesOnWithAnEmptyDirectoryButAcknowledgesNothingNew() throws Exception {
+    void aConnectionSendsNothingToAnotherInstallationAndReturnsToItsOwn() throws Exception {
         start(standalone(1));
-        String url = "corduroy://127.0.0.1:" + clientPorts.get(0) + "?reconnectTimeoutMs=-1";
-        try (JMSContext old = new CorduroyConnectionFactory(url).createContext(JMSContext.CLIENT_ACKNOWLEDGE)) {
-            JMSConsumer consumer = old.createConsumer(old.createQueue("orders"));
-            old.createProducer().send(old.createQueue("orders"), "lost");
-            Message held = consumer.receive();
-            old.stop();
+        String url = "corduroy://127.0.0.1:" + clientPorts.get(0) + "?reconnectTimeoutMs=";
+        try (JMSContext patient = new CorduroyConnectionFactory(url + "-1").createContext();
+                JMSContext hasty = new CorduroyConnectionFactory(url + "3000").createContext()) {
+            patient.createProducer().send(patient.createQueue("orders"), "first");
+            hasty.createProducer().send(hasty.createQueue("other"), "first");
             stop(1);
-            start(standalone(2)); // on another port, so that the new message is there before the client returns
-            send("orders", 1);
-            stop(2);
             start(standalone(2).with("listen.address", "127.0.0.1:" + clientPorts.get(0), "test"));
 
-            held.acknowledge();
+            assertThatThrownBy(() -> hasty.createProducer().send(hasty.createQueue("orders"), "astray"))
+                    .isInstanceOf(JMSRuntimeException.class);
+            assertNoOrders(new CorduroyConnectionFactory(url + "-1"));
+            stop(2);
+            start(standalone(1));
 
-            old.start();
-            assertThat(consumer.receiveBody(String.class, 20_000)).isEqualTo("hello");
-            old.acknowledge();
+            assertThat(patient.createConsumer(patient.createQueue("orders")).receiveBody(String.class, 60_000))
+                    .isEqualTo("first");
         }
-        assertNoOrders(new CorduroyConnectionFactory(url));
     }
 
     private static void assertNoOrders(CorduroyConnectionFactory factory) {

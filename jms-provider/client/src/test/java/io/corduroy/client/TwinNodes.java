@@ -97,6 +97,7 @@ public final class TwinNodes implements EmbeddedNodes {
                 welcome.user(),
                 welcome.userIdRequired(),
                 System.currentTimeMillis(),
-                maxUnconfirmed);
+                maxUnconfirmed,
+                false);
     }
 }

@@ -60,7 +60,11 @@ public enum WireFeature {
     /** The server announces the pauses of a rate limit. A gateway applies that limit itself. */
     ANNOUNCED_THROTTLING(7),
     /** The server takes receipts on a second socket. */
-    BYPASSES(8);
+    BYPASSES(8),
+    /** A resuming client names how far it has seen the log. */
+    LOG_POINTS(9),
+    /** The server says whether it keeps its data in memory. */
+    IN_MEMORY_FLAG(9);
 
     private final int since;
 

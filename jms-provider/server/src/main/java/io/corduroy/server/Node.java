@@ -164,7 +164,8 @@ public final class Node implements AutoCloseable {
                 config.get(Settings.MESSAGE_MAX_SIZE),
                 Math.toIntExact(config.get(Settings.MESSAGE_WHOLE_SIZE)),
                 Math.toIntExact(config.get(Settings.MESSAGE_PIECE_SIZE)),
-                ClientLinks.heartbeatMs(config));
+                ClientLinks.heartbeatMs(config),
+                config.dataDirectory().isEmpty());
         this.acceptor = new FrontDoor(context, config.get(Settings.LISTEN_MAX_CONNECTIONS), heap);
         this.userLinks = new UserLinks(host.node(), acceptor, authenticator);
         this.internalClients = mode.connect(acceptor, partitions.get(0).loop());

@@ -85,7 +85,7 @@ public final class Simulation implements Run {
                 .withAudience(world, mix)
                 .in(mix);
         // Messages between partitions are lost to the end, so the last commit across them may be resent several times.
-        quietUs = scenario.roles().isEmpty() && mix != Mix.RULES && mix != Mix.LIMITS
+        quietUs = scenario.roles().isEmpty() && mix != Mix.RULES && mix != Mix.LIMITS && mix != Mix.BOOKINGS
                 ? QuietPhase.WITHOUT_APPLICATIONS_US
                 : 20 * SECOND_US;
         population = new Population(world, network, ledger, node, scenario);

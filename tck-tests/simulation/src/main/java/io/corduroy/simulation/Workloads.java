@@ -15,6 +15,7 @@ import io.corduroy.simulation.script.Feature;
 import io.corduroy.simulation.script.Mix;
 import io.corduroy.simulation.script.PolicyOrigin;
 import io.corduroy.simulation.script.Stage;
+import io.corduroy.simulation.transactions.BookingWorkload;
 import io.corduroy.simulation.world.World;
 import java.util.List;
 
@@ -94,6 +95,9 @@ final class Workloads {
         }
         if (mix == Mix.RULES) {
             population.add(new RulesWorkload(stage).start());
+        }
+        if (mix == Mix.BOOKINGS) {
+            population.add(new BookingWorkload(stage).start());
         }
         if (mix == Mix.LIMITS) {
             population.add(new LimitsWorkload(stage).start());

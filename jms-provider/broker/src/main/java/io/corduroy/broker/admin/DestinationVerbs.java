@@ -250,7 +250,7 @@ final class DestinationVerbs {
     void checkDeletion(AdminCall call) throws Refused {
         Destination destination = destination(call, AdminArgument.NAME);
         Optional<String> use = call.request().flag(AdminArgument.FORCE)
-                ? state.replays().obstacleToDeleting(destination)
+                ? deletions.obstacleToForcing(destination)
                 : deletions.useOf(destination);
         if (use.isPresent()) {
             throw new Refused(ErrorCode.IN_USE, destination.name() + " has " + use.get());
@@ -290,7 +290,7 @@ final class DestinationVerbs {
             journal.anticipate(journal.appendedRecords());
             journal.doneOnceApplied(call.link(), call.requestId());
         } else if (call.request().flag(AdminArgument.FORCE)) {
-            Optional<String> needed = state.replays().obstacleToDeleting(destination);
+            Optional<String> needed = deletions.obstacleToForcing(destination);
             if (needed.isPresent()) {
                 throw new Refused(ErrorCode.IN_USE, destination.name() + " has " + needed.get());
             }

@@ -20,7 +20,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 
@@ -93,7 +92,7 @@ record StepVerbs(
     }
 
     private long firstUndecidedIn(Destination queue) {
-        return state.uncommittedSendsTo(Set.of(queue)).keySet().stream()
+        return state.uncommittedSendsTo(queue::equals).keySet().stream()
                 .min(Long::compare)
                 .orElse(Long.MAX_VALUE);
     }

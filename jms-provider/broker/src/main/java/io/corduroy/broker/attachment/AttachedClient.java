@@ -8,6 +8,7 @@ import io.corduroy.broker.state.Client;
 import io.corduroy.broker.state.NumberMap;
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.LogPoint;
 import io.corduroy.protocol.WireFeature;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.FrameVersions;
@@ -17,6 +18,7 @@ import io.corduroy.protocol.message.EncodedMessage;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The volatile state of a client instance: its link, consumers and open transactions. */
@@ -173,6 +175,11 @@ public final class AttachedClient {
         /** Whether opens and closes need not wait for the disk; see {@link ClientFrame.Attach#early}. */
         public boolean early;
 
+        /** How far the log has got; null if the client has not asked for that. */
+        private @Nullable Supplier<LogPoint> reached;
+
+        private LogPoint reported = LogPoint.NONE;
+
         public LinkSide(ClientInstanceId instance, Effects shell, int partition, int protocolVersion) {
             this.protocolVersion = protocolVersion;
             this.instance = instance;
@@ -206,8 +213,31 @@ public final class AttachedClient {
 
         @Override
         public void send(ServerFrame frame) {
-            if (open) {
-                shell.send(instance, FrameVersions.fit(stripOpaque(frame), protocolVersion));
+            if (!open) {
+                return;
+            }
+            if (reached != null && namesPartOfLog(frame)) {
+                report(reached.get());
+            }
+            shell.send(instance, FrameVersions.fit(stripOpaque(frame), protocolVersion));
+        }
+
+        /** From now on, tells the client how far the log has got before it learns of sequences or destination IDs. */
+        public void reportFrom(Supplier<LogPoint> log) {
+            reached = log;
+            reported = LogPoint.NONE;
+        }
+
+        private static boolean namesPartOfLog(ServerFrame frame) {
+            return frame instanceof ServerFrame.Deliver
+                    || frame instanceof ServerFrame.Fetched
+                    || frame instanceof ServerFrame.DestinationOpened;
+        }
+
+        private void report(LogPoint point) {
+            if (point.position() != reported.position()) {
+                reported = point;
+                shell.send(instance, new ServerFrame.LogReached(partition, point));
             }
         }
 

@@ -4,6 +4,7 @@ import io.corduroy.broker.delivery.RedeliveryPolicy;
 import io.corduroy.broker.delivery.SessionName;
 import io.corduroy.broker.delivery.UndecidedSession;
 import io.corduroy.broker.state.Prepared;
+import io.corduroy.broker.state.SentId;
 import io.corduroy.broker.state.Subscription;
 import io.corduroy.broker.state.Transaction;
 import io.corduroy.broker.state.TransactionName;
@@ -25,6 +26,8 @@ public final class TransactionDraft {
     public long sends;
     public long acknowledgments;
     public final List<HeldBefore> acknowledged = new ArrayList<>();
+    /** The application's duplicate IDs. A duplicate among the server's own sends fails no transaction. */
+    public final List<SentId> duplicateIds = new ArrayList<>(0);
     /** The holder of its acknowledged messages. */
     public final UndecidedSession holder;
     /** It may have work on a destination that requires fsync, so its prepare and commit require it too. */
@@ -69,6 +72,9 @@ public final class TransactionDraft {
         draft.needsFsync = true;
         draft.sends = open.sendCount();
         draft.acknowledgments = open.acknowledgmentCount();
+        if (!open.name().instance().isInternal()) {
+            draft.duplicateIds.addAll(open.duplicateIds());
+        }
         Prepared prepared = open.prepared();
         if (prepared != null) {
             draft.prepared = true;

@@ -253,8 +253,9 @@ public final class AttachedClients {
     }
 
     public void onAttach(AttachedClient client, Attach command, Runnable whenAttached) {
-        Optional<ServerFrame.Refused> refusal =
-                OtherHistories.refusal(state, command.client(), client.link.protocolVersion());
+        Optional<ServerFrame.Refused> refusal = OtherHistories.refusal(
+                        state, command.client(), client.link.protocolVersion())
+                .or(() -> command.seen().flatMap(seen -> OtherHistories.refusal(state, journal, seen)));
         if (refusal.isPresent()) {
             LOG.warn(
                     "refused a client of another history: partition={} client={} reason={}",
@@ -310,6 +311,9 @@ public final class AttachedClients {
                     state.epoch(),
                     known,
                     client.client().number()));
+            if (command.seen().isPresent()) {
+                link.reportFrom(journal::durablePoint);
+            }
             if (!known) {
                 stopAwaiting(client, false); // it has nothing to claim
             }

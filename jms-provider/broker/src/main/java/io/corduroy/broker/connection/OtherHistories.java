@@ -1,7 +1,9 @@
 package io.corduroy.broker.connection;
 
+import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.LogPoint;
 import io.corduroy.protocol.WireFeature;
 import io.corduroy.protocol.frame.ServerFrame;
 import java.util.Optional;
@@ -17,7 +19,20 @@ final class OtherHistories {
             "this server has an older history than the connection: a promoted mirror or a"
                     + " restore has replaced it; see \"corduroy mirror fence\"";
 
+    private static final String COPIED =
+            "the broker runs on an earlier copy of its data, such as a disk snapshot, so this connection"
+                    + " cannot resume: its recent sends and acknowledgments may be undone; open a new connection";
+
     private OtherHistories() {}
+
+    /** Recognizes a copy that was not marked as restored. */
+    static Optional<ServerFrame.Refused> refusal(PartitionState state, Journal journal, LogPoint seen) {
+        if (!state.epochs().lacks(seen, journal.appliedPosition())) {
+            return Optional.empty();
+        }
+        boolean mayBeDeposed = seen.epoch() > state.epoch() && !journal.isStandalone();
+        return Optional.of(new ServerFrame.Refused(mayBeDeposed ? ErrorCode.NOT_LEADER : ErrorCode.RESTORED, COPIED));
+    }
 
     static Optional<ServerFrame.Refused> refusal(PartitionState state, long client, int protocolVersion) {
         boolean isLater = state.isFromLaterRestore(client);

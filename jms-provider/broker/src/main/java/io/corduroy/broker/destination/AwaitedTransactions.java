@@ -6,6 +6,7 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /** Waits a limited time for the transactions that have sent to some topics so far. Later ones cannot prolong the wait. */
 final class AwaitedTransactions {
@@ -23,7 +24,7 @@ final class AwaitedTransactions {
         this.maxWaitMs = graceMs + EXTRA_WAIT_MS;
     }
 
-    void add(Set<Destination> topics, long nowMs) {
+    void add(Predicate<Destination> topics, long nowMs) {
         state.uncommittedSendsTo(topics)
                 .forEach((transaction, sentTo) -> open.computeIfAbsent(
                                 transaction, any -> new Awaited(new LinkedHashSet<>(), nowMs + maxWaitMs))

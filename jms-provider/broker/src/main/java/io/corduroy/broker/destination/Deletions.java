@@ -112,6 +112,13 @@ public final class Deletions {
         });
     }
 
+    /** What prevents deleting a destination even with {@code --force}. */
+    public Optional<String> obstacleToForcing(Destination destination) {
+        return destination.subscriptions().stream().anyMatch(Subscription::hasPendingMoves)
+                ? Optional.of("dead letters that have not reached their queue yet; try again")
+                : state.replays().obstacleToDeleting(destination);
+    }
+
     /** What prevents deleting a destination without {@code --force}. */
     public Optional<String> useOf(Destination destination) {
         if (destination.scheduledCount() > 0) {

@@ -90,13 +90,23 @@ public final class TopicMoves {
         final LinkSide link;
         final long requestId;
         final TopicPattern pattern;
+        final Destination wildcard;
         final Set<Destination> found = new LinkedHashSet<>();
+
+        /** The matching topics that have had message groups. */
+        final List<Destination> grouped = new ArrayList<>(0);
+
         int lastSearchedId;
 
-        Request(LinkSide link, long requestId, TopicPattern pattern) {
+        Request(LinkSide link, long requestId, TopicPattern pattern, Destination wildcard) {
             this.link = link;
             this.requestId = requestId;
             this.pattern = pattern;
+            this.wildcard = wildcard;
+        }
+
+        boolean matches(Destination topic) {
+            return pattern.matches(topic.name().name());
         }
     }
 
@@ -113,7 +123,8 @@ public final class TopicMoves {
 
     public void onGather(LinkSide link, ClientFrame.GatherTopics command) {
         Optional<TopicPattern> pattern = TopicPattern.of(command.wildcard());
-        if (pattern.isEmpty() || state.destination(command.wildcard()) == null) {
+        Destination wildcard = state.destination(command.wildcard());
+        if (pattern.isEmpty() || wildcard == null) {
             link.done(command.requestId()); // the subscription fails by itself
         } else if (unappliedRequests + searching.size() + waiting.size() >= MAX_REQUESTS) {
             link.failed(
@@ -122,7 +133,7 @@ public final class TopicMoves {
                     "too many wildcard subscriptions are being opened; try again");
         } else {
             // A topic that was created without knowledge of the pattern may not be applied yet.
-            Request request = new Request(link, command.requestId(), pattern.get());
+            Request request = new Request(link, command.requestId(), pattern.get(), wildcard);
             unappliedRequests++;
             journal.whenApplied(() -> {
                 unappliedRequests--;
@@ -208,8 +219,13 @@ public final class TopicMoves {
             Destination topic = nextTopicFor(request);
             if (topic == null) {
                 onSearched(searching.remove());
-            } else if (request.pattern.matches(topic.name().name()) && canMove(topic)) {
-                request.found.add(topic);
+            } else if (request.matches(topic)) {
+                if (canMove(topic)) {
+                    request.found.add(topic);
+                }
+                if (topic.hasHadGroups()) {
+                    request.grouped.add(topic);
+                }
             }
         }
         if (!searching.isEmpty()) {
@@ -233,9 +249,11 @@ public final class TopicMoves {
     }
 
     private void onSearched(Request request) {
-        // The search does not find the topics that another request has just moved.
+        // The search does not find the topics that were moved for an earlier request, perhaps by an earlier leader.
+        journal.applyTransient();
+        overlapping.add(topic -> topic.hasMoved() && topic.relay() == null && request.matches(topic), journal.nowMs());
         if (request.found.isEmpty() && leaving.isEmpty() && overlapping.isEmpty()) {
-            request.link.done(request.requestId);
+            respond(request);
             return;
         }
         request.found.removeIf(topic -> wanted.contains(topic) || leaving.contains(topic));
@@ -245,8 +263,7 @@ public final class TopicMoves {
                 wantedBits = 0;
             }
             endRound(); // clients may have opened these topics during it
-            journal.applyTransient();
-            earlier.add(request.found, journal.nowMs());
+            earlier.add(request.found::contains, journal.nowMs());
             wanted.addAll(request.found);
             request.found.forEach(topic -> wantedBits |= 1L << topic.id());
             request.found.clear();
@@ -261,7 +278,7 @@ public final class TopicMoves {
     private void advance() {
         long nowMs = journal.nowMs();
         giveUp(earlier.takeOverdue(nowMs), "a transaction that has sent to them is still open");
-        overlapping.takeOverdue(nowMs);
+        overlapping.takeOverdue(nowMs).forEach(this::refuseSubscribersOf);
         if (nowMs >= reportMs && !waiting.isEmpty()) {
             reportMs = Long.MAX_VALUE;
             LOG.info(
@@ -288,11 +305,40 @@ public final class TopicMoves {
         if (wanted.isEmpty() && leaving.isEmpty()) {
             endRound();
             if (overlapping.isEmpty()) {
-                waiting.forEach(request -> request.link.done(request.requestId));
+                waiting.forEach(this::respond);
                 waiting.clear();
                 dueMs = earlier.isEmpty() ? Long.MAX_VALUE : dueMs;
             }
         }
+    }
+
+    /** A pattern that has subscriptions already gets its topics' groups, and refusing its consumers would only hold them up. */
+    private void respond(Request request) {
+        Optional<Destination> apart = request.grouped.stream()
+                .filter(topic ->
+                        request.wildcard.subscriptions().isEmpty() && TopicGathering.isLeftApart(topic, state, journal))
+                .findFirst();
+        if (apart.isPresent()) {
+            request.link.failed(
+                    request.requestId,
+                    ErrorCode.IN_USE,
+                    TopicGathering.groupsApart(apart.get(), request.pattern.toString()));
+        } else {
+            request.link.done(request.requestId);
+        }
+    }
+
+    /** They would get the later messages of a transaction without those that it has sent before the move. */
+    private void refuseSubscribersOf(Destination topic) {
+        List<Request> refused =
+                waiting.stream().filter(request -> request.matches(topic)).toList();
+        waiting.removeAll(refused);
+        refused.forEach(request -> request.link.failed(
+                request.requestId,
+                ErrorCode.IN_USE,
+                "a transaction that has sent to " + topic.name()
+                        + " is still open, and the subscription would get only a part of it;"
+                        + " try again when it has ended, or find it with \"corduroy transaction list\""));
     }
 
     private String awaited() {
@@ -374,7 +420,7 @@ public final class TopicMoves {
                     leaving.size(),
                     leaving.iterator().next().name().name());
             journal.applyTransient();
-            overlapping.add(leaving, journal.nowMs());
+            overlapping.add(leaving::contains, journal.nowMs());
             leaving.clear();
         }
         retryOpens();

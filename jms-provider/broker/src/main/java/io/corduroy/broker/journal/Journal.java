@@ -28,6 +28,7 @@ import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.DestinationSettings;
 import io.corduroy.protocol.InvalidArgumentException;
 import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.LogPoint;
 import io.corduroy.protocol.ShareLayout;
 import io.corduroy.protocol.Times;
 import io.corduroy.protocol.frame.ClientFrame.Send;
@@ -397,6 +398,16 @@ public final class Journal {
     /** The position after the last applied record. */
     public long appliedPosition() {
         return log.appliedPosition();
+    }
+
+    /** How far the log is applied and will survive a power loss, as far as the node's durability promises that. */
+    public LogPoint durablePoint() {
+        return state.epochs()
+                .at(isStandalone() ? Math.min(log.appliedPosition(), log.forcedPosition()) : log.appliedPosition());
+    }
+
+    public boolean isStandalone() {
+        return replication.isStandalone();
     }
 
     /** The position after the last appended record. */

@@ -20,4 +20,9 @@ public interface ReplicaView {
     default long roomEndPosition() {
         return Long.MAX_VALUE;
     }
+
+    /** Whether the log has no other replica that could lead. */
+    default boolean isStandalone() {
+        return false;
+    }
 }

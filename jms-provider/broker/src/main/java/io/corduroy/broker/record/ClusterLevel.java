@@ -34,7 +34,7 @@ public final class ClusterLevel {
     /** The level of 0.8.0. Has checkpoint state version 8, with byte totals. */
     public static final int L8 = 8;
 
-    /** Not yet released: new record types and settings go here. Has checkpoint state version 9. */
+    /** Not yet released: new record types and settings go here. Has checkpoint state version 9, with earlier epochs and deleted sources. */
     public static final int L9 = 9;
 
     /** The highest level that this build reads and writes. */

@@ -19,8 +19,10 @@ final class SendRules {
     private final Journal journal;
     private final Placement placement;
     private final LargeSends large;
+    private final PatternGroups patternGroups;
 
-    SendRules(Journal journal, Placement placement, LargeSends large) {
+    SendRules(Journal journal, Placement placement, LargeSends large, PatternGroups patternGroups) {
+        this.patternGroups = patternGroups;
         this.journal = journal;
         this.placement = placement;
         this.large = large;
@@ -80,7 +82,7 @@ final class SendRules {
                     destination.name()
                             + " is a stream and accepts no large messages, which are sent in chunks; send a smaller body");
         }
-        return null;
+        return kind.isFromOutbox() ? null : patternGroups.refusal(send, destination);
     }
 
     private @Nullable Refusal ofMessage(AttachedClient client, ProducerProgress progress, Send send) {

@@ -16,12 +16,14 @@ import io.corduroy.broker.port.LogKind;
 import io.corduroy.broker.record.Feature;
 import io.corduroy.broker.state.Client;
 import io.corduroy.broker.state.Destination;
+import io.corduroy.broker.state.DuplicateId;
 import io.corduroy.broker.state.Load;
 import io.corduroy.broker.state.NumberMap;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.Producer;
 import io.corduroy.broker.state.Recipients;
 import io.corduroy.broker.state.SendRecipients;
+import io.corduroy.broker.state.SentId;
 import io.corduroy.broker.state.Subscription;
 import io.corduroy.broker.transaction.Transactions;
 import io.corduroy.log.Durability;
@@ -86,7 +88,7 @@ public final class Sends {
         this.duplicateIds = new DuplicateIdLimit(partition, state, journal, limits);
         this.patternGroups = new PatternGroups(partition, state, journal);
         this.large = new LargeSends(partition, context.config(), journal, clients, limits);
-        this.rules = new SendRules(journal, placement, large);
+        this.rules = new SendRules(journal, placement, large, patternGroups);
         this.logs = new LogChoice(state, journal, patternGroups);
         this.confirmations = new Confirmations((progress, first, last) -> {
             AttachedClient client = clients.find(progress.producer.client().instance());
@@ -287,7 +289,7 @@ public final class Sends {
             duplicateIds.beforeAppend();
         }
         try {
-            accept(client, progress, send, kind, hasDuplicateId, destination, recipients);
+            accept(client, progress, send, kind, duplicateId, destination, recipients);
         } catch (LogFullException e) {
             refuse(client, progress, send, ErrorCode.RESOURCE_EXHAUSTED, String.valueOf(e.getMessage()));
         }
@@ -349,9 +351,10 @@ public final class Sends {
             ProducerProgress progress,
             Send send,
             SendKind kind,
-            boolean hasDuplicateId,
+            @Nullable String duplicateId,
             Destination destination,
             Recipients recipients) {
+        boolean hasDuplicateId = duplicateId != null;
         long transaction = 0;
         TransactionDraft draft = null;
         if (send.transaction() != 0) {
@@ -400,6 +403,9 @@ public final class Sends {
         }
         if (draft != null) {
             draft.sends++;
+            if (duplicateId != null && !kind.isFromOutbox()) {
+                draft.duplicateIds.add(new SentId(destination.id(), DuplicateId.of(duplicateId)));
+            }
             if (!destination.isQueue() && send.deliveryDelayMs() == 0) {
                 countFanOut(draft, destination, log, send.message().remaining());
             }

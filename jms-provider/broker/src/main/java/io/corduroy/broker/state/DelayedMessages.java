@@ -166,6 +166,7 @@ public final class DelayedMessages {
     /** An outbox gets the message at once, and the target schedules it anew. */
     private void move(Destination from, DelayedMessage message, Destination target) {
         boolean transientLog = Lanes.isTransient(message.lane());
+        state.lanes.deletedSources.onShared(from, transientLog);
         if (from.hasHadGroups() && !transientLog) {
             target.onGroup();
         }

@@ -253,6 +253,10 @@ final class Destinations {
         if (owned != null && owned.remove(destination.id()) && owned.isEmpty()) {
             idsByOwner.remove(destination.owner());
         }
+        if (!destination.isQueue() && lanes.routes.any(destination, each -> each != destination)) {
+            lanes.deletedSources.onShared(destination, false);
+        }
+        lanes.deletedSources.onDeleted(destination);
         destination.markDeleted();
         topicHistory.onDeleted(destination);
         for (int number = 0; number < LaneRange.LANES; number++) {

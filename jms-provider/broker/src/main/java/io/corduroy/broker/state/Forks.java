@@ -42,11 +42,12 @@ final class Forks {
         if (lane.moveReasonOf(sequence) != 0) {
             target.lane(number, 0).setMoveReasonOfLast(lane.moveReasonOf(sequence));
         }
-        inheritGroups(source, target);
+        onCopied(source, target);
         return true;
     }
 
-    private static void inheritGroups(Destination source, Destination target) {
+    private void onCopied(Destination source, Destination target) {
+        state.lanes.deletedSources.onShared(source, false);
         if (source.hasHadGroups()) {
             target.onGroup();
         }
@@ -74,7 +75,7 @@ final class Forks {
             if (!target.isDeleted()
                     && !message.concerns(target.subscriptions().get(0).id())) {
                 state.lanes.enqueuer.enqueue(target, message);
-                inheritGroups(source, target);
+                onCopied(source, target);
                 onDue(target, message);
             }
         });

@@ -36,6 +36,7 @@ final class Lanes {
     private long firstTransientSequence;
 
     final UseClock uses = new UseClock();
+    final DeletedSources deletedSources = new DeletedSources();
 
     Lanes(Liveness durable, Liveness transientLive, LongSupplier logId, Tuning tuning) {
         this.tuning = tuning;

@@ -19,6 +19,7 @@ record Moves(Lanes lanes) {
         if (progress == null) {
             return;
         }
+        lanes.deletedSources.onShared(from.destination(), Lanes.isTransient(range.lane()));
         for (long s = progress.nextPending(range.firstSequence());
                 s >= 0 && s <= range.lastSequence();
                 s = progress.nextPending(s + 1)) {

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The undecided transactions. Applies each commit or rollback atomically. */
@@ -78,7 +79,7 @@ final class OpenTransactions {
         return sends;
     }
 
-    Map<Long, Set<Destination>> sendsTo(Set<Destination> wanted) {
+    Map<Long, Set<Destination>> sendsTo(Predicate<Destination> wanted) {
         Map<Long, Set<Destination>> found = new TreeMap<>();
         open.forEach(each -> collect(each.id(), each.durableSends(), wanted, found));
         for (long id : transientSends.sortedKeys()) {
@@ -87,11 +88,12 @@ final class OpenTransactions {
         return found;
     }
 
-    private void collect(long id, Transaction.Sends sends, Set<Destination> wanted, Map<Long, Set<Destination>> found) {
+    private void collect(
+            long id, Transaction.Sends sends, Predicate<Destination> wanted, Map<Long, Set<Destination>> found) {
         for (int i = 0; i < sends.count; i++) {
             boolean repeats = i > 0 && sends.destinations[i] == sends.destinations[i - 1];
             Destination destination = repeats ? null : destinations.get(sends.destinations[i]);
-            if (destination != null && wanted.contains(destination)) {
+            if (destination != null && wanted.test(destination)) {
                 found.computeIfAbsent(id, any -> new LinkedHashSet<>()).add(destination);
             }
         }
@@ -210,6 +212,7 @@ final class OpenTransactions {
                 each.ranges().forEach(range -> undoAcknowledgment(subscription, range));
             }
         }
+        listener.onAborted(transaction);
     }
 
     private void undoAcknowledgment(Subscription subscription, LaneRange range) {

@@ -66,6 +66,12 @@ public final class Origins {
             return message.origin();
         }
         DestinationName sentTo = state.split().nameOf(message.destination());
+        if (sentTo == null) {
+            sentTo = state.deletedSources().nameOf(message.destination());
+        }
+        if (destination.name().equals(sentTo)) { // it was deleted and created again
+            return message.origin();
+        }
         return new Origin(
                 sentTo == null ? "" : Origin.textOf(sentTo),
                 TopicPattern.isWildcardTopic(destination.name()) ? Origin.WILDCARD : reasonOf(moveReason),

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.LongFunction;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,6 +58,7 @@ public final class PartitionState {
     private final Replays replays = new Replays(this);
     private final RetentionHorizons horizons = new RetentionHorizons(this);
     private final TraceIndex traceIndex;
+    private final EpochHistory epochs;
     private final AppendedBatches batches = new AppendedBatches(this);
     private final StoredGroups groups = new StoredGroups();
     private final TransactionalIds transactionalIds = new TransactionalIds();
@@ -102,6 +104,7 @@ public final class PartitionState {
         volatileChanges = new VolatileChanges(lanes, destinations, consumption);
         holders = new Holders(lanes, schedules, destinations, transactions);
         traceIndex = new TraceIndex(laneMemory.allowedBytes(), laneMemory.tuning());
+        epochs = new EpochHistory(laneMemory.tuning());
         lanes.records(0).removed = traceIndex.removed();
         transactions.whenEnded = traceIndex::onTransaction;
         schedules.whenDue = replays.forks::onDue;
@@ -223,6 +226,14 @@ public final class PartitionState {
 
     public StateDigests digests() {
         return digests;
+    }
+
+    public DeletedSources deletedSources() {
+        return lanes.deletedSources;
+    }
+
+    public EpochHistory epochs() {
+        return epochs;
     }
 
     public SplitState split() {
@@ -484,7 +495,7 @@ public final class PartitionState {
     }
 
     /** The undecided transactions that have sent to some of these destinations, each with those that it has sent to. */
-    public Map<Long, Set<Destination>> uncommittedSendsTo(Set<Destination> wanted) {
+    public Map<Long, Set<Destination>> uncommittedSendsTo(Predicate<Destination> wanted) {
         return transactions.sendsTo(wanted);
     }
 
@@ -530,6 +541,7 @@ public final class PartitionState {
      * @param hasRoom whether there is disk space to merge older checkpoints
      */
     public StateSnapshot checkpoint(boolean hasRoom) {
+        lanes.deletedSources.prune();
         StateSnapshot snapshot = new StateWriter(this, true).snapshot();
         if (hasRoom) {
             snapshot.mergeSmallCheckpoints();

@@ -3,6 +3,7 @@ package io.corduroy.broker.state;
 import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.record.Feature;
 import io.corduroy.broker.record.MalformedRecordException;
+import io.corduroy.broker.record.MessageRecord;
 import io.corduroy.broker.record.RecordType;
 import io.corduroy.broker.record.RelocatedRecord;
 import io.corduroy.broker.record.Varints;
@@ -15,6 +16,7 @@ final class RecordRouter {
     private final MessageApplier arrivals;
     private final SettlementApplier consumption;
     private final RelocatedRecord relocated = new RelocatedRecord();
+    private final MessageRecord relocatedMessage = new MessageRecord();
 
     RecordRouter(PartitionState state, MessageApplier arrivals, SettlementApplier consumption) {
         this.state = state;
@@ -25,6 +27,7 @@ final class RecordRouter {
     void apply(RecordBatch batch) {
         state.lanes.enqueuer.onApplying(batch);
         state.traceIndex().onBatch(batch.position());
+        state.deletedSources().onBatch(false, batch.position());
         state.joinedProducers().stable.onBatch();
         for (int i = 0; i < batch.recordCount(); i++) {
             ByteBuffer record = batch.record(i);
@@ -64,6 +67,9 @@ final class RecordRouter {
                     state.traceIndex().onRecord(type, record.position(1));
                     state.horizons().beforeApply(type, record, batch.baseTimestampMs());
                     applyBody(type, record);
+                }
+                if (type == RecordType.EPOCH_STARTED) {
+                    state.epochs().onStarted(state.epoch, batch.baseTimestampMs(), batch.position());
                 }
             }
         }
@@ -160,6 +166,7 @@ final class RecordRouter {
 
     void applyTransient(RecordBatch batch) {
         state.lanes.enqueuer.fanOut.onBatch();
+        state.deletedSources().onBatch(true, batch.position());
         for (int i = 0; i < batch.recordCount(); i++) {
             ByteBuffer record = batch.record(i);
             switch (record.hasRemaining() ? record.get(0) : 0) {
@@ -177,6 +184,12 @@ final class RecordRouter {
 
     private void relocate(boolean transientLog, RecordBatch batch, int index, ByteBuffer record) {
         relocated.readHead(record);
+        if (!state.deletedSources().isEmpty()
+                && record.hasRemaining()
+                && record.get(record.position()) == RecordType.MESSAGE) {
+            relocatedMessage.read(record.slice(), 0);
+            state.deletedSources().onRelocated(transientLog, relocatedMessage.destination());
+        }
         if (transientLog && relocated.holder() == RelocatedRecord.COPY) {
             state.holders().applyCopy(relocated, batch, index);
         } else {

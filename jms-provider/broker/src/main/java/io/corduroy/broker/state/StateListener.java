@@ -31,6 +31,9 @@ public interface StateListener {
     /** The durable part of a transaction has become visible. */
     void onCommitted(Transaction transaction);
 
+    /** A transaction was rolled back. */
+    default void onAborted(Transaction transaction) {}
+
     /** A released message has a redelivery delay. */
     void onResting(Subscription subscription, int lane, long sequence, long dueMs);
 

@@ -128,6 +128,8 @@ public final class StateReader {
             case ItemType.MOVABLE -> state.movableTopics().add(destinationOf(Varints.get(in)));
             case ItemType.GATHERED -> destinationOf(Varints.get(in)).onMoved(Varints.get(in));
             case ItemType.HORIZON -> state.horizons().read(in);
+            case ItemType.EPOCH -> state.epochs().read(in);
+            case ItemType.DELETED_SOURCE -> state.deletedSources().read(in);
             case ItemType.ZONES -> state.traceIndex().zones().read(in);
             case ItemType.REMOVED_ENTRIES -> state.traceIndex().removed().read(in);
             case ItemType.STREAM_INDEX ->
@@ -171,6 +173,7 @@ public final class StateReader {
         state.attachments.clientNumbers.next = Varints.get(in);
         state.attachments.producerNumbers.next = Varints.get(in);
         state.destinations.nextDestination = Varints.get(in);
+        state.deletedSources().onCheckpointRead(state.destinations.nextDestination);
         state.destinations.nextSubscription = Varints.get(in);
         state.transactions.nextTransaction = Varints.get(in);
         if (version >= 2) {

@@ -98,6 +98,10 @@ final class StateWriter extends ItemWriter {
         if (pages && !isVersion1()) {
             state.traceIndex().write(this);
         }
+        if (pages && Feature.LOG_HISTORY.isAt(state.level)) {
+            state.epochs().write(this);
+            state.deletedSources().write(this);
+        }
         item(ItemType.END);
         parts.add(SnapshotPart.of(takeEntries()));
         return new StateSnapshot(parts);

@@ -167,6 +167,11 @@ public final class Subscription {
         return ending;
     }
 
+    /** Whether dead letters or expired messages are about to be taken out of it, which no record says. */
+    public boolean hasPendingMoves() {
+        return pendingMoves > 0;
+    }
+
     /** When it was created or its last consumer closed; see {@link UseClock}. */
     public long usedMs() {
         return usedMs;

@@ -198,6 +198,18 @@ public final class Transaction {
         acknowledgments.forEach(each -> each.ranges().forEach(range -> visitor.visit(each.subscription(), range)));
     }
 
+    /** The duplicate IDs of the durable messages that were sent in it. */
+    public List<SentId> duplicateIds() {
+        List<SentId> ids = new ArrayList<>(0);
+        for (int i = 0; i < durableSends.count && durableSends.hasDuplicateIds(); i++) {
+            DuplicateId id = durableSends.duplicateId(i);
+            if (id != null) {
+                ids.add(new SentId(durableSends.destinations[i], id));
+            }
+        }
+        return ids;
+    }
+
     /** How many durable messages were sent in it. */
     public long sendCount() {
         return durableSends.count;

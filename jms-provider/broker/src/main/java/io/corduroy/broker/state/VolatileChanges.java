@@ -87,6 +87,7 @@ public final class VolatileChanges {
 
     /** Keeps the messages of a non-durable subscription until {@link #endMove}, even if its last consumer closes. */
     public void beginMove(Subscription subscription) {
+        lanes.deletedSources.onShared(subscription.destination(), true);
         subscription.pendingMoves++;
     }
 

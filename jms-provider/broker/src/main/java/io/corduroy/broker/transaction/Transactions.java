@@ -22,6 +22,7 @@ import io.corduroy.protocol.frame.ClientFrame.Rollback;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +39,7 @@ public final class Transactions {
     private final InDoubtTransactions inDoubt;
     private final TransactionCoordinator coordinator;
     final TransactionReturns returns;
+    private final DuplicateIdClaims claims;
     private long nextId;
     /** Those that an earlier epoch left open, until they are decided. */
     private final NumberMap<TransactionDraft> earlier = new NumberMap<>();
@@ -57,6 +59,7 @@ public final class Transactions {
         this.journal = context.journal();
         this.inDoubt = inDoubt;
         this.coordinator = coordinator;
+        this.claims = new DuplicateIdClaims(state);
         this.returns = new TransactionReturns(state, journal, redelivery);
     }
 
@@ -67,6 +70,9 @@ public final class Transactions {
             TransactionDraft draft = TransactionDraft.of(open);
             if (draft.isXaBranch() && draft.isDecidedElsewhere()) {
                 hold(draft, open);
+            }
+            if (draft.prepared) {
+                claims.claim(draft);
             }
             earlier.put(open.id(), draft);
         });
@@ -303,9 +309,8 @@ public final class Transactions {
             }
             return;
         }
-        if (!draft.prepared && !isComplete(draft, command.sends(), command.acknowledgments())) {
-            refuseIncomplete(client, session, draft, command.sends(), command.acknowledgments(), command.requestId());
-        } else {
+        if (draft.prepared
+                || admit(client, session, draft, command.sends(), command.acknowledgments(), command.requestId())) {
             commit(draft);
             decided(session, draft);
             journal.doneWhenApplied(client.link, command.requestId());
@@ -324,24 +329,40 @@ public final class Transactions {
         inDoubt.onEnding(draft);
     }
 
-    static boolean isComplete(TransactionDraft draft, long sends, long acknowledgments) {
-        return draft.sends == sends && draft.acknowledgments == acknowledgments;
-    }
-
-    void refuseIncomplete(
+    /**
+     * Lets a transaction be prepared or committed, which the caller then has to do. Otherwise rolls it back and fails the request.
+     *
+     * @param sends how many the client has made in it, and likewise {@code acknowledgments}
+     */
+    boolean admit(
             AttachedClient client,
             AttachedClient.SessionSide session,
             TransactionDraft draft,
             long sends,
             long acknowledgments,
             long requestId) {
+        Optional<String> obstacle = missingFrom(draft, sends, acknowledgments).or(() -> claims.conflictOf(draft));
+        if (obstacle.isEmpty()) {
+            claims.claim(draft);
+            return true;
+        }
         abort(client, session, draft);
         AttachedClient.LinkSide link = client.link;
-        String found = "transaction " + draft.number + " was rolled back: the partition has " + draft.sends
-                + " sends and " + draft.acknowledgments + " acknowledgments of it, the client counts " + sends + " and "
-                + acknowledgments;
+        String text = "transaction " + draft.number + " was rolled back: " + obstacle.get();
         client.work.then(
-                () -> journal.whenApplied(() -> link.failed(requestId, ErrorCode.TRANSACTION_ROLLED_BACK, found)));
+                () -> journal.whenApplied(() -> link.failed(requestId, ErrorCode.TRANSACTION_ROLLED_BACK, text)));
+        return false;
+    }
+
+    private Optional<String> missingFrom(TransactionDraft draft, long sends, long acknowledgments) {
+        if (draft.sends == sends && draft.acknowledgments == acknowledgments) {
+            return Optional.empty();
+        }
+        return Optional.of("the partition has " + draft.sends + " sends and " + draft.acknowledgments
+                + " acknowledgments of it, the client counts " + sends + " and " + acknowledgments
+                + (draft.sends < sends && earlier.get(draft.id) != null
+                        ? "; a restart or leader change has lost its NON_PERSISTENT sends, so retry the transaction"
+                        : ""));
     }
 
     static void decided(AttachedClient.SessionSide session, TransactionDraft draft) {
@@ -378,15 +399,13 @@ public final class Transactions {
         } else if (draft.prepared) {
             returns.settleFormer(client, draft);
             journal.doneWhenApplied(client.link, command.requestId());
-        } else if (!isComplete(draft, command.sends(), command.acknowledgments())) {
-            refuseIncomplete(client, session, draft, command.sends(), command.acknowledgments(), command.requestId());
         } else if (inDoubt.size() + coordinator.storedCommitCount() >= MAX_PREPARED) {
             client.link.failed(
                     command.requestId(),
                     ErrorCode.RESOURCE_EXHAUSTED,
                     "partition " + partition + " waits for the outcome of " + MAX_PREPARED
                             + " transactions over several partitions; one of those partitions must have stopped");
-        } else {
+        } else if (admit(client, session, draft, command.sends(), command.acknowledgments(), command.requestId())) {
             prepare(draft, command.decider(), others);
             journal.doneWhenApplied(client.link, command.requestId());
         }
@@ -542,8 +561,14 @@ public final class Transactions {
         inDoubt.onEnding(draft);
     }
 
+    /** The rollback of a transaction is applied. */
+    public void onAborted(Transaction transaction) {
+        claims.release(transaction.id());
+    }
+
     /** Applies the volatile acknowledgments once the durable part of a commit is visible. */
     public void onCommitted(Transaction transaction) {
+        claims.release(transaction.id());
         inDoubt.onCommitted(transaction);
         coordinator.onCommitted(transaction);
         TransactionDraft draft = committing.remove(transaction.id());

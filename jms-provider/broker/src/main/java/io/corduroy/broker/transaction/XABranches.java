@@ -123,16 +123,16 @@ public final class XABranches {
                     command.requestId(),
                     ErrorCode.TRANSACTION_ROLLED_BACK,
                     command.branch() + " is already completed"));
-        } else if (!Transactions.isComplete(draft, command.sends(), command.acknowledgments())) {
-            transactions.refuseIncomplete(
-                    client, session, draft, command.sends(), command.acknowledgments(), command.requestId());
-        } else if (command.onePhase()) {
-            commitAtOnce(session, draft, command.branch());
-            journal.doneWhenApplied(client.link, command.requestId());
-        } else if (inDoubt.size() + coordinator.storedCommitCount() >= Transactions.MAX_PREPARED) {
+        } else if (!command.onePhase()
+                && inDoubt.size() + coordinator.storedCommitCount() >= Transactions.MAX_PREPARED) {
             refuse(client, command, ErrorCode.RESOURCE_EXHAUSTED, tooMany());
-        } else {
-            prepare(session, draft, command, others);
+        } else if (transactions.admit(
+                client, session, draft, command.sends(), command.acknowledgments(), command.requestId())) {
+            if (command.onePhase()) {
+                commitAtOnce(session, draft, command.branch());
+            } else {
+                prepare(session, draft, command, others);
+            }
             journal.doneWhenApplied(client.link, command.requestId());
         }
     }

@@ -127,6 +127,11 @@ final class FrameDispatcher implements ServerFrame.Handler {
     }
 
     @Override
+    public void onLogReached(ServerFrame.LogReached frame) {
+        registry.onLogReached(frame.partition(), frame.point());
+    }
+
+    @Override
     public void onNearLimit(ServerFrame.NearLimit frame) {
         registry.producer(frame.partition(), frame.producer())
                 .ifPresent(producer -> producer.onNearLimit(frame.sequence()));

@@ -71,6 +71,7 @@ final class Links {
 
     private MetadataImage image = new MetadataImage(-1, List.of());
     private SeenHistories histories = new SeenHistories(new HashMap<>());
+    private final Installation installation = new Installation();
     private @Nullable Hello hello;
 
     /** Of this connection's login; empty until a node has sent one. */
@@ -282,6 +283,10 @@ final class Links {
         NodeLink link = links.get(number);
         if (link == null) {
             return List.of(); // the link was closed
+        }
+        if ((frame instanceof Welcome greeting && !installation.admit(greeting.image(), greeting.inMemory()))
+                || (frame instanceof Image later && !installation.admit(later.image()))) {
+            return onRefused(link, new Refused(ErrorCode.NOT_LEADER, Installation.REFUSAL));
         }
         if (frame instanceof Welcome welcome) {
             return histories.admit(config.addresses(), welcome.image())

@@ -43,7 +43,7 @@ abstract sealed class Outgoing permits PendingSend, PendingChunk {
     /** Whether it is transient, and so lost with the partition's epoch. */
     abstract boolean isTransient();
 
-    /** Completes it as lost with the epoch in which it was fully or partly sent. No commit counts it. */
+    /** Completes it as lost with the epoch in which it was fully or partly sent. */
     void onLost() {
         done = true;
     }

@@ -61,23 +61,9 @@ final class PendingSend extends Outgoing {
     }
 
     @Override
-    public void onConfirmed() {
-        if (!isDone() && isTransient()) {
-            transaction.ifPresent(tx -> tx.part(request.partition()).transientSends++);
-        }
-        super.onConfirmed();
-    }
-
-    @Override
     public boolean isTransient() {
         // A stream stores and deduplicates NON_PERSISTENT messages like the others, so they are sent again too.
         return !request.persistent() && (request.pieces() > 0 || !destination.isStream());
-    }
-
-    @Override
-    public void onLost() {
-        super.onLost();
-        transaction.ifPresent(tx -> tx.part(request.partition()).sends--);
     }
 
     @Override

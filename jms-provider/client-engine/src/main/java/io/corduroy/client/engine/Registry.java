@@ -2,10 +2,12 @@ package io.corduroy.client.engine;
 
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.LogPoint;
 import io.corduroy.protocol.MetadataImage;
 import io.corduroy.protocol.MetadataImage.PartitionInfo;
 import io.corduroy.transport.Log;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -49,6 +51,8 @@ final class Registry {
     /** By partition; an image names none while a partition has no first leader. */
     private final Map<Integer, Long> logIds = new TreeMap<>();
 
+    private final Map<Integer, LogPoint> seenByPartition = new HashMap<>();
+
     private int lastWireId = Integer.MAX_VALUE;
 
     private MetadataImage image = new MetadataImage(-1, List.of());
@@ -67,11 +71,20 @@ final class Registry {
             Long before = info.logId() == 0 ? null : logIds.put(info.partition(), info.logId());
             if (before != null && before != info.logId()) {
                 LOG.warn(
-                        "the broker has other data than before; it was restarted without its data, or its address now leads to another installation: partition={}",
+                        "the in-memory broker has restarted, and its messages are gone: partition={}",
                         info.partition());
+                seenByPartition.remove(info.partition());
                 destinationsOn(info.partition()).forEach(DestinationState::onLogReplaced);
             }
         }
+    }
+
+    void onLogReached(int partition, LogPoint point) {
+        seenByPartition.put(partition, point);
+    }
+
+    LogPoint seenOf(int partition) {
+        return seenByPartition.getOrDefault(partition, LogPoint.NONE);
     }
 
     List<Integer> partitions() {
@@ -98,7 +111,7 @@ final class Registry {
 
     /**
      * Drops the transient sends, deliveries and acknowledgments of a partition's previous epoch. They are not resent,
-     * since they may have reached consumers, and no commit counts them (Jakarta Messaging 3.1, 3.4.10).
+     * since they may have reached consumers (Jakarta Messaging 3.1, 3.4.10).
      */
     void onEpochChanged(int partition) {
         for (SessionState session : sessions.values()) {

@@ -12,6 +12,7 @@ import io.corduroy.protocol.frame.ServerFrame.ProducerOpened;
 import io.corduroy.transport.Log;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongFunction;
 
@@ -56,7 +57,12 @@ final class Resumption {
         requests.sendNow(new Request(
                 attachment.partition,
                 Repetition.PER_LINK,
-                id -> new ClientFrame.Attach(attachment.partition, id, attachment.client(), true),
+                id -> new ClientFrame.Attach(
+                        attachment.partition,
+                        id,
+                        attachment.client(),
+                        true,
+                        Optional.of(registry.seenOf(attachment.partition))),
                 response -> {
                     if (response instanceof Attached attached) {
                         onAttached(attachment, attached);

@@ -20,9 +20,6 @@ final class TransactionState {
     static final class Part {
         final int partition;
         long sends;
-        /** The confirmed sends that are lost with the partition's epoch. */
-        long transientSends;
-
         long acknowledgments;
         /** Whether the broker owns this part: on rollback it releases the acknowledged messages itself. */
         boolean ownedByBroker;
@@ -88,14 +85,15 @@ final class TransactionState {
         acknowledged.add(new Acknowledged(consumer, ranges));
     }
 
-    /** Removes a partition's transient work, so that the commit does not count it. */
+    /**
+     * Removes the acknowledgments of a partition's transient messages, which no longer exist. Its transient sends are gone too, but
+     * still count: the partition then finds the transaction incomplete and rolls it back, unless it was prepared or committed before.
+     */
     void onEpochChanged(int partition) {
         Part part = parts.get(partition);
         if (part == null) {
             return;
         }
-        part.sends -= part.transientSends;
-        part.transientSends = 0;
         for (int i = 0; i < acknowledged.size(); i++) {
             ConsumerState consumer = acknowledged.get(i).consumer();
             if (consumer.partition() == partition) {

@@ -144,7 +144,7 @@ class CommitsTest extends EngineFixture {
     }
 
     @Test
-    void commitsWithoutTheNonPersistentSendsThatAnEpochHasTakenAlong() {
+    void rollsBackIfAnEpochHasTakenNonPersistentSendsAlong() {
         connect();
         sendNonPersistent("confirmed", true);
         transactedSend("a");
@@ -159,8 +159,8 @@ class CommitsTest extends EngineFixture {
         engine.commit(1, committed);
         broker.run();
 
-        assertThat(committed.isDone()).isTrue();
-        assertThat(broker.texts()).containsExactly("a", "b", "afterwards");
+        assertThat(committed.failure().code()).isEqualTo(ErrorCode.TRANSACTION_ROLLED_BACK);
+        assertThat(broker.texts()).isEmpty();
     }
 
     @Test

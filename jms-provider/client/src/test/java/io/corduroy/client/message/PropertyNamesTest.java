@@ -138,7 +138,19 @@ class PropertyNamesTest {
     void anAnonymousSendersUserIdIsSentOnlyWhereEveryNodeAcceptsIt(int version, boolean required, boolean sent)
             throws JMSException {
         JmsxProperties.Sender sender = JmsxProperties.Sender.of(new Welcome(
-                version, 1, new MetadataImage(1, List.of()), 1 << 20, 1_000, 100, 100, 0, "", required, 0, 1_024));
+                version,
+                1,
+                new MetadataImage(1, List.of()),
+                1 << 20,
+                1_000,
+                100,
+                100,
+                0,
+                "",
+                required,
+                0,
+                1_024,
+                false));
         CorduroyMessage message = new CorduroyMessage();
         message.setStringProperty("JMSXUserID", "clerk");
 

@@ -302,7 +302,8 @@ class KafkaConnectionTest {
                         BUDGET_BYTES,
                         BUDGET_BYTES,
                         BUDGET_BYTES,
-                        0),
+                        0,
+                        false),
                 10);
         acceptor.limitWith(access);
         return new ListenerContext(

@@ -6,6 +6,7 @@ import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.transport.MalformedFrameException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Decodes client frames; the inverse of {@link ClientFrameWriter}. Constructor arguments are in wire order, which
@@ -59,11 +60,16 @@ final class ClientFrameReader {
     }
 
     static ClientFrame attach(FieldReader in) throws MalformedFrameException {
+        int partition = in.number("partition");
+        long requestId = in.longNumber("requestId");
+        long client = in.longNumber("client");
+        boolean early = in.hasLastField() && in.bool("early");
         return new ClientFrame.Attach(
-                in.number("partition"),
-                in.longNumber("requestId"),
-                in.longNumber("client"),
-                in.hasLastField() && in.bool("early"));
+                partition,
+                requestId,
+                client,
+                early,
+                early && in.hasLastField() && in.bool("hasSeen") ? Optional.of(in.logPoint()) : Optional.empty());
     }
 
     static ClientFrame resumed(FieldReader in) throws MalformedFrameException {

@@ -55,6 +55,7 @@ final class ClientFrameWriter implements ClientFrame.Handler, ClientFrame.Comman
         out.number("requestId", command.requestId()).number("client", command.client());
         if (command.early()) {
             out.bool(true);
+            command.seen().ifPresent(point -> out.bool(true).logPoint(point));
         }
     }
 

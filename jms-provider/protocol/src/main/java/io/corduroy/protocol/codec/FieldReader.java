@@ -6,6 +6,7 @@ import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.LogPoint;
 import io.corduroy.protocol.MessageIdentity;
 import io.corduroy.protocol.MetadataImage;
 import io.corduroy.protocol.Origin;
@@ -271,6 +272,10 @@ final class FieldReader {
             }
         }
         return Collections.unmodifiableMap(arguments);
+    }
+
+    LogPoint logPoint() throws MalformedFrameException {
+        return new LogPoint(longNumber("epoch"), signed("epochStartedMs"), longNumber("position"));
     }
 
     /** Optional trailing arguments. An empty map is omitted, never encoded. */

@@ -5,6 +5,7 @@ import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.LogPoint;
 import io.corduroy.protocol.MessageIdentity;
 import io.corduroy.protocol.MetadataImage;
 import io.corduroy.protocol.Origin;
@@ -244,5 +245,9 @@ final class FieldWriter {
             out.writeVarint(1L + bytes.length);
             out.writeBytes(bytes);
         }
+    }
+
+    FieldWriter logPoint(LogPoint point) {
+        return number("epoch", point.epoch()).signed(point.epochStartedMs()).number("position", point.position());
     }
 }

@@ -170,6 +170,7 @@ public final class ProtocolCodec implements FrameCodec<Frame> {
             case SEND_REJECTED -> ServerFrameReader.sendRejected(in);
             case NEAR_LIMIT -> ServerFrameReader.nearLimit(in);
             case FORGET_DESTINATIONS -> ServerFrameReader.forgetDestinations(in);
+            case LOG_REACHED -> ServerFrameReader.logReached(in);
             case FORGET_ROUTES -> ServerFrameReader.forgetRoutes(in);
             case PIECE_CONFIRMED -> ServerFrameReader.chunkConfirmed(in);
             case DELIVER -> ServerFrameReader.deliver(in);

@@ -38,6 +38,7 @@ final class ServerFrameReader {
         boolean hasTime = WireFeature.CLOCK.isIn(version) && in.remaining() > 0;
         long timeMs = hasTime ? in.signed("timeMs") : 0;
         int maxUnconfirmed = hasTime ? in.number("maxUnconfirmed") : ServerFrame.Welcome.BASE_MAX_UNCONFIRMED;
+        boolean inMemory = hasTime && WireFeature.IN_MEMORY_FLAG.isIn(version) && in.bool("inMemory");
         return new ServerFrame.Welcome(
                 version,
                 node,
@@ -50,7 +51,12 @@ final class ServerFrameReader {
                 user,
                 userIdRequired,
                 timeMs,
-                maxUnconfirmed);
+                maxUnconfirmed,
+                inMemory);
+    }
+
+    static ServerFrame logReached(FieldReader in) throws MalformedFrameException {
+        return new ServerFrame.LogReached(in.number("partition"), in.logPoint());
     }
 
     /** The hash modulus ends the frame, and is written only if partitions were added. */

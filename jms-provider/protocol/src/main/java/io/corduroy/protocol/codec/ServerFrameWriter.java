@@ -29,6 +29,9 @@ final class ServerFrameWriter implements ServerFrame.Handler {
         }
         if (withTime) {
             out.signed(frame.timeMs()).number("maxUnconfirmed", frame.maxUnconfirmed());
+            if (WireFeature.IN_MEMORY_FLAG.isIn(frame.version())) {
+                out.bool(frame.inMemory());
+            }
         }
         lastHashModulus(frame.image());
     }
@@ -121,6 +124,11 @@ final class ServerFrameWriter implements ServerFrame.Handler {
                 .number("producer", frame.producer())
                 .number("sequence", frame.sequence())
                 .error(frame.code(), frame.text());
+    }
+
+    @Override
+    public void onLogReached(ServerFrame.LogReached frame) {
+        out.number("partition", frame.partition()).logPoint(frame.point());
     }
 
     @Override

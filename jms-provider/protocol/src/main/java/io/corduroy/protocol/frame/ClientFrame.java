@@ -5,6 +5,7 @@ import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.LogPoint;
 import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.SubscriptionSpec;
@@ -282,8 +283,16 @@ public sealed interface ClientFrame extends Frame {
      * @param early since protocol version 4: opens and closes may be answered before their records are committed, and out of
      *     order. If such an attachment is lost, the next one is known under a new number. The responses to closing an idle
      *     session and deleting a temporary destination may linger
+     * @param seen since protocol version 9, and only with {@code early}: the last {@link ServerFrame.LogReached}, or {@link
+     *     LogPoint#NONE}. Empty if the client does not want those frames
      */
-    record Attach(int partition, long requestId, long client, boolean early) implements Command {
+    record Attach(int partition, long requestId, long client, boolean early, Optional<LogPoint> seen)
+            implements Command {
+        /** Attaches without naming a point of the log. */
+        public Attach(int partition, long requestId, long client, boolean early) {
+            this(partition, requestId, client, early, Optional.empty());
+        }
+
         /** Attaches without early responses. */
         public Attach(int partition, long requestId, long client) {
             this(partition, requestId, client, false);
@@ -296,12 +305,17 @@ public sealed interface ClientFrame extends Frame {
 
         @Override
         public int sinceVersion() {
+            if (seen.isPresent()) {
+                return ProtocolVersion.V9;
+            }
             return early ? ProtocolVersion.V4 : ProtocolVersion.OLDEST;
         }
 
         @Override
         public Frame forVersion(int version) {
-            return !WireFeature.EARLY_RESPONSES.isIn(version) ? new Attach(partition, requestId, client) : this;
+            return WireFeature.LOG_POINTS.isIn(version)
+                    ? this
+                    : new Attach(partition, requestId, client, early && WireFeature.EARLY_RESPONSES.isIn(version));
         }
 
         @Override

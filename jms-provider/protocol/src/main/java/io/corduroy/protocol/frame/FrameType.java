@@ -87,7 +87,8 @@ public enum FrameType {
     MORE_ROWS(110, V3, ServerFrame.MoreRows.class),
     NEAR_LIMIT(111, V3, ServerFrame.NearLimit.class),
     TRANSACTION_REPLY(112, V3, ServerFrame.TransactionReply.class),
-    FORGET_ROUTES(113, V3, ServerFrame.ForgetRoutes.class);
+    FORGET_ROUTES(113, V3, ServerFrame.ForgetRoutes.class),
+    LOG_REACHED(114, ProtocolVersion.V9, ServerFrame.LogReached.class);
 
     private static final @Nullable FrameType[] BY_NUMBER = new FrameType[128];
     private static final IdentityHashMap<Class<? extends Frame>, FrameType> BY_CLASS =

@@ -6,6 +6,7 @@ import io.corduroy.protocol.BranchState;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.LogPoint;
 import io.corduroy.protocol.MetadataImage;
 import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.ProtocolVersion;
@@ -52,6 +53,8 @@ public sealed interface ServerFrame extends Frame {
         void onSendRejected(SendRejected frame);
 
         default void onNearLimit(NearLimit frame) {}
+
+        default void onLogReached(LogReached frame) {}
 
         default void onForgetRoutes(ForgetRoutes frame) {}
 
@@ -127,6 +130,7 @@ public sealed interface ServerFrame extends Frame {
      * @param timeMs the server's clock in milliseconds since 1970, 0 if not given; from protocol version 2
      * @param maxUnconfirmed how many sends of a session may be unconfirmed; above {@link #BASE_MAX_UNCONFIRMED} from
      *     protocol version 2 and cluster level 2, and lower for a user with a rate limit
+     * @param inMemory whether the server loses its data when it stops; from protocol version 9
      */
     record Welcome(
             int version,
@@ -140,7 +144,8 @@ public sealed interface ServerFrame extends Frame {
             String user,
             boolean userIdRequired,
             long timeMs,
-            int maxUnconfirmed)
+            int maxUnconfirmed,
+            boolean inMemory)
             implements ServerFrame {
         /** The number of repeated sends that a server of any release can deduplicate after a failover. */
         public static final int BASE_MAX_UNCONFIRMED = 1_024;
@@ -169,11 +174,15 @@ public sealed interface ServerFrame extends Frame {
                     user,
                     userIdRequired,
                     0,
-                    BASE_MAX_UNCONFIRMED);
+                    BASE_MAX_UNCONFIRMED,
+                    false);
         }
 
         @Override
         public int sinceVersion() {
+            if (inMemory) {
+                return ProtocolVersion.V9;
+            }
             return timeMs != 0 || image.hasAddedPartitions() || maxUnconfirmed != BASE_MAX_UNCONFIRMED
                     ? ProtocolVersion.V2
                     : ProtocolVersion.OLDEST;
@@ -360,6 +369,17 @@ public sealed interface ServerFrame extends Frame {
         @Override
         public void dispatch(Handler handler) {
             handler.onNearLimit(this);
+        }
+    }
+
+    /**
+     * Precedes deliveries and destination IDs if the log has grown since the last such frame. Only for a client that has asked for it
+     * in {@link ClientFrame.Attach#seen}. Since protocol version 9.
+     */
+    record LogReached(int partition, LogPoint point) implements ServerFrame {
+        @Override
+        public void dispatch(Handler handler) {
+            handler.onLogReached(this);
         }
     }
 

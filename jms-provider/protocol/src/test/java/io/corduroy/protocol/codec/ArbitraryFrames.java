@@ -8,6 +8,7 @@ import io.corduroy.protocol.MetadataImage;
 import io.corduroy.protocol.MetadataImage.PartitionInfo;
 import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.ProtocolVersion;
+import io.corduroy.protocol.WireFeature;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.Frame;
 import io.corduroy.protocol.frame.ServerFrame;
@@ -133,6 +134,25 @@ final class ArbitraryFrames {
         if (value instanceof ClientFrame.Credit credit && credit.byteLimit() == 0) {
             return new ClientFrame.Credit(credit.partition(), credit.consumerId(), credit.add());
         }
+        if (value instanceof ClientFrame.Attach attach && !attach.early()) {
+            return new ClientFrame.Attach(attach.partition(), attach.requestId(), attach.client());
+        }
+        if (value instanceof ServerFrame.Welcome old && !WireFeature.IN_MEMORY_FLAG.isIn(old.version())) {
+            return new ServerFrame.Welcome(
+                    old.version(),
+                    old.node(),
+                    old.image(),
+                    old.maxFrameBytes(),
+                    old.maxMessageBytes(),
+                    old.wholeBytes(),
+                    old.pieceBytes(),
+                    old.heartbeatMs(),
+                    old.user(),
+                    old.userIdRequired(),
+                    old.timeMs(),
+                    old.maxUnconfirmed(),
+                    false);
+        }
         return value instanceof ServerFrame.Fetched read
                 ? new ServerFrame.Fetched(
                         read.partition(),
@@ -170,6 +190,8 @@ final class ArbitraryFrames {
             return branches().map(value -> value);
         } else if (type.isRecord()) {
             return ofRecord(type);
+        } else if (type == Optional.class) {
+            return ofRecord(elementOf(generic)).optional().map(value -> value);
         } else if (type == Map.class) {
             return rows().map(value -> value);
         } else if (type == List.class && generic.getTypeName().contains("Map<")) {

@@ -3,6 +3,7 @@ package io.corduroy.protocol.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.protocol.Golden;
+import io.corduroy.protocol.LogPoint;
 import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.Frame;
@@ -17,6 +18,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Named;
@@ -76,6 +78,27 @@ class FrameGoldenTest {
         assertThat(Golden.toHex(encoded)).isEqualTo(Golden.toHex(golden));
         assertThat(ProtocolCodec.ofServer(1 << 20).decode(golden)).isEqualTo(send);
         assertThat(FrameVersions.fit(send, 2).fireAndForget()).isFalse();
+    }
+
+    @Test
+    void anAttachNamesAPointAndAWelcomeSaysInMemoryFromVersion9() throws MalformedFrameException {
+        ClientFrame.Attach attach =
+                new ClientFrame.Attach(1, 200, 300, true, Optional.of(new LogPoint(3, 1_700_000_000_000L, 70_000)));
+        Map<String, Frame> samples = Map.of(
+                "frame/Attach-seen",
+                attach,
+                "frame/Welcome-in-memory",
+                new ServerFrame.Welcome(9, 7, SampleFrames.IMAGE, 1, 2, 3, 4, 5, "", false, 0, 1_024, true));
+        for (Map.Entry<String, Frame> sample : samples.entrySet()) {
+            Frame frame = sample.getValue();
+            ByteBuffer encoded = BytesOutput.encode(receiverOf(frame), frame);
+
+            ByteBuffer golden = Golden.read(sample.getKey(), encoded);
+
+            assertThat(Golden.toHex(encoded)).isEqualTo(Golden.toHex(golden));
+            assertThat(receiverOf(frame).decode(golden)).isEqualTo(frame);
+        }
+        assertThat(FrameVersions.fit(attach, 8)).isEqualTo(new ClientFrame.Attach(1, 200, 300, true));
     }
 
     @Test

@@ -7,6 +7,7 @@ import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.LogPoint;
 import io.corduroy.protocol.MetadataImage;
 import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.SubscriptionSpec;
@@ -138,6 +139,7 @@ final class SampleFrames {
                 new ServerFrame.SendConfirmed(1, 20, 21, 24),
                 new ServerFrame.SendRejected(1, 20, 25, ErrorCode.RESOURCE_EXHAUSTED, "full"),
                 new ServerFrame.NearLimit(1, 20, 26),
+                new ServerFrame.LogReached(1, new LogPoint(3, 1_700_000_000_000L, 70_000)),
                 new ServerFrame.ForgetRoutes(2, 300),
                 new ServerFrame.ForgetDestinations(2, 300, List.of(7, 200)),
                 new ServerFrame.PieceConfirmed(1, 20, 21, 3),

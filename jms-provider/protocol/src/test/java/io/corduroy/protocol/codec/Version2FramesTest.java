@@ -48,7 +48,8 @@ class Version2FramesTest {
                 "Welcome-grown",
                 new ServerFrame.Welcome(2, 7, GROWN, 1, 2, 3, 4, 5),
                 "Welcome-time",
-                new ServerFrame.Welcome(2, 7, SampleFrames.IMAGE, 1, 2, 3, 4, 5, "", false, 1_700_000_000_000L, 8_192));
+                new ServerFrame.Welcome(
+                        2, 7, SampleFrames.IMAGE, 1, 2, 3, 4, 5, "", false, 1_700_000_000_000L, 8_192, false));
         for (Map.Entry<String, Frame> each : frames.entrySet()) {
             Frame frame = each.getValue();
             ByteBuffer encoded = BytesOutput.encode(FrameGoldenTest.receiverOf(frame), frame);

@@ -261,6 +261,7 @@ final class ClientHandshake {
                 client.vouchedUser(),
                 announcesUserIdRequired(client),
                 owner.timeFor(client),
-                WireFeature.SEND_WINDOW.isIn(version) ? quota.limitWindow(window) : window);
+                WireFeature.SEND_WINDOW.isIn(version) ? quota.limitWindow(window) : window,
+                context.inMemory() && WireFeature.IN_MEMORY_FLAG.isIn(version));
     }
 }

@@ -85,7 +85,8 @@ public final class FrontDoor {
                 context.maxMessageBytes(),
                 context.wholeBytes(),
                 context.pieceBytes(),
-                0);
+                0,
+                context.inMemory());
         return new ServerLink(
                 internal,
                 internalRegistry,

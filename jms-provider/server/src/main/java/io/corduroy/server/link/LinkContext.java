@@ -31,6 +31,7 @@ import java.util.function.Supplier;
  * @param wholeBytes longer bodies are sent in chunks
  * @param pieceBytes the chunk size
  * @param heartbeatMs the server's heartbeat interval
+ * @param inMemory whether the node has no data directory
  */
 public record LinkContext(
         int node,
@@ -44,7 +45,8 @@ public record LinkContext(
         long maxMessageBytes,
         int wholeBytes,
         int pieceBytes,
-        int heartbeatMs) {
+        int heartbeatMs,
+        boolean inMemory) {
 
     /** The cluster administration handler: executes the {@code cluster} commands. Any thread. */
     public interface ClusterDoor {

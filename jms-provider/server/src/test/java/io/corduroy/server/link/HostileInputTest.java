@@ -58,7 +58,8 @@ class HostileInputTest {
                 1_000,
                 100,
                 100,
-                5_000);
+                5_000,
+                false);
         acceptor = new FrontDoor(context, 100);
         LinkOptions options =
                 LinkOptions.defaults().withHandshake(300, 16 * 1024).withLingerMs(200);

@@ -74,7 +74,8 @@ class ServerLinkTest {
                 1_000,
                 100,
                 100,
-                5_000);
+                5_000,
+                false);
         acceptor = new FrontDoor(context, maxConnections);
         listener = new TcpTransport<Frame>(codec, OPTIONS)
                 .listen(loops, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), acceptor::acceptTcp);

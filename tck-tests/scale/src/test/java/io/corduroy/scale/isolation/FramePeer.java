@@ -104,11 +104,15 @@ final class FramePeer extends Peer {
 
     /** Sends copies of a persistent message, in a transaction unless that is 0. */
     Tally send(int destination, int count, long transaction, ByteBuffer message) throws IOException {
+        return send(destination, count, transaction, any -> message);
+    }
+
+    Tally send(int destination, int count, long transaction, IntFunction<ByteBuffer> messages) throws IOException {
         long from = producer();
         return flood(
                 count,
                 i -> new ClientFrame.Send(
-                        1, from, ++sequence, destination, transaction, true, false, LANE, 1, 0, 0, "", 0, message));
+                        1, from, ++sequence, destination, transaction, true, false, LANE, 1, 0, 0, "", 0, messages.apply(i)));
     }
 
     /** Sends runs with the most messages. */

@@ -1,5 +1,8 @@
 package io.corduroy.scale.isolation;
 
+import io.corduroy.protocol.message.MessageFields;
+import io.corduroy.protocol.message.MessageEncoder;
+import java.util.function.IntFunction;
 import static io.corduroy.scale.isolation.ConsumerFrameInputs.HELD;
 import static io.corduroy.scale.isolation.FrameInputs.input;
 import static io.corduroy.scale.isolation.FramePeer.ID;
@@ -18,11 +21,14 @@ import java.util.stream.IntStream;
 /** The frames of local and XA transactions. */
 final class TransactionFrameInputs {
 
+    private static final ByteBuffer PLAIN = FramePeer.message(0);
+
     private TransactionFrameInputs() {}
 
     static List<CostlyInput> all() {
         return List.of(
-                input("Commit", "the most sends", TransactionFrameInputs::largestCommit),
+                input("Commit", "the most sends", target -> largestCommit(target, any -> PLAIN)),
+                input("Commit", "the most duplicate IDs", target -> largestCommit(target, TransactionFrameInputs::withDuplicateId)),
                 input("Rollback", "the most acknowledgments, resumed", TransactionFrameInputs::largestRollback),
                 input("Rollback", "the most ranges of a closed consumer", TransactionFrameInputs::orphanedRollback)
                         .spoilingServer(),
@@ -34,10 +40,14 @@ final class TransactionFrameInputs {
                         TransactionFrameInputs::branches));
     }
 
-    private static String largestCommit(Target target) throws Exception {
+    private static ByteBuffer withDuplicateId(int number) {
+        return MessageEncoder.encode(new MessageFields().property("JMS_CORDUROY_DuplicateId", "id " + number));
+    }
+
+    private static String largestCommit(Target target, IntFunction<ByteBuffer> messages) throws Exception {
         int count = size(20_000, 120_000);
         try (FramePeer peer = new FramePeer(target)) {
-            peer.send(peer.queue("committed"), count, 1, FramePeer.message(0));
+            peer.send(peer.queue("committed"), count, 1, messages);
             return peer.ask(new ClientFrame.Commit(1, ID, 1, 1, count, 0))
                     .is("Done")
                     .toString();

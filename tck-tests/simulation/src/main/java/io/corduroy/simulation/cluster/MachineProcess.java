@@ -133,7 +133,8 @@ final class MachineProcess extends SimulatedProcess implements Surroundings {
                 settings.broker().maxMessageBytes(),
                 NodeSettings.CHUNK_BYTES,
                 NodeSettings.CHUNK_BYTES,
-                0);
+                0,
+                false);
         FrontDoor opened = new FrontDoor(context, MOST_LINKS);
         opened.serveMirrors(new MirrorGateway(neighbours, this::newIdentity));
         internal = new InternalClients(machine.number, loopFor(0), opened, this::newIdentity, joining);

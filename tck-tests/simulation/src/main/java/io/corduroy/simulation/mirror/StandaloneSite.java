@@ -233,7 +233,8 @@ public final class StandaloneSite implements Site {
                     settings.broker().maxMessageBytes(),
                     NodeSettings.CHUNK_BYTES,
                     NodeSettings.CHUNK_BYTES,
-                    0);
+                    0,
+                    false);
             FrontDoor opened = new FrontDoor(context, MOST_LINKS);
             acceptor = opened;
             opened.serveMirrors(new MirrorGateway(neighbours, this::newId));

@@ -41,7 +41,7 @@ public final class SimulatedNode implements NodeView, PolicyOrigin {
     private final Totals totals;
     private final Mutant mutant;
     private final Chance chance;
-    private final SimulatedDisk disk;
+    private SimulatedDisk disk;
     private final DiskTrouble diskTrouble;
     final RoundTrips roundTrips;
     private final TreeMap<ClientInstanceId, Long> awaySinceMs = new TreeMap<>();
@@ -147,6 +147,13 @@ public final class SimulatedNode implements NodeView, PolicyOrigin {
             disk.kill();
         }
         world.after(chance.between(1_000L, LONGEST_DOWN_US), this::start);
+    }
+
+    /** Kills the process, which starts again on an earlier {@linkplain #copyOfDisk copy} that is not marked as restored. */
+    public void putBack(SimulatedDisk copy) {
+        crash(false);
+        disk = copy;
+        acknowledged.clear();
     }
 
     /** A disk operation has hit the scheduled crash. */

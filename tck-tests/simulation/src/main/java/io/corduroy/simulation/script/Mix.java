@@ -24,11 +24,14 @@ public enum Mix {
     RULES,
 
     /** Queues with {@code max-bytes} and messages of mixed sizes, always on a cluster; other applications as in {@link #KAFKA}. */
-    LIMITS;
+    LIMITS,
+
+    /** Transactions with shared duplicate IDs and non-persistent sends; other applications as in {@link #KAFKA}. */
+    BOOKINGS;
 
     /** Whether a workload takes the place of most JMS applications. */
     public boolean isOfOneWorkload() {
-        return this == KAFKA || this == RULES || this == LIMITS || this == CONSUMERS;
+        return this == KAFKA || this == RULES || this == LIMITS || this == BOOKINGS || this == CONSUMERS;
     }
 
     /** How much longer than usual faults go on. Compaction leaves records alone for five seconds. */

@@ -6,6 +6,7 @@ import io.corduroy.client.engine.Route;
 import io.corduroy.client.engine.SendCompletion;
 import io.corduroy.client.engine.SendRequest;
 import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.message.DuplicateDetection;
 import io.corduroy.protocol.message.MessageEncoder;
 import io.corduroy.protocol.message.MessageFields;
 import io.corduroy.simulation.history.Outcome;
@@ -71,6 +72,14 @@ public final class Publisher {
                 transacted,
                 new MessageFields().property("number", message.number),
                 ended);
+    }
+
+    /** Sends in a transaction, with a duplicate ID. */
+    public void sendOnce(MessageModel.Message message, String duplicateId, Consumer<Optional<Failure>> ended) {
+        MessageFields fields = new MessageFields()
+                .property("number", message.number)
+                .property(DuplicateDetection.PROPERTY, duplicateId);
+        send(message.destination, message.persistent, true, fields, ended);
     }
 
     /** Sends outside a transaction, with a property that takes up space. */

@@ -20,11 +20,9 @@ import io.corduroy.simulation.world.ScheduledEvent;
 import io.corduroy.simulation.world.Tunings;
 import io.corduroy.simulation.world.World;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
@@ -37,6 +35,7 @@ public final class ScriptedConnection implements EngineOutbox {
     public static final int SESSION = 1;
 
     private static final long RETRY_US = 200_000;
+    private static final String NOWHERE = "nowhere";
 
     public final ClientEngine engine;
     public final String name;
@@ -60,7 +59,8 @@ public final class ScriptedConnection implements EngineOutbox {
     private Listener listener = new Listener() {};
     private Consumer<Failure> failed;
     private boolean dead;
-    private final Set<Integer> everAttached = new HashSet<>();
+    private boolean cutOff;
+    private final Map<Integer, Long> epochs = new TreeMap<>();
     private boolean expired;
 
     /** Is called from within the engine. */
@@ -113,6 +113,16 @@ public final class ScriptedConnection implements EngineOutbox {
         return expired;
     }
 
+    /** The epoch in which a partition has last attached it; 0 if none has. */
+    public long epochOf(int partition) {
+        return epochs.getOrDefault(partition, 0L);
+    }
+
+    /** While it is cut off, it cannot open a link. */
+    public void setCutOff(boolean value) {
+        cutOff = value;
+    }
+
     /** Kills the process; none of its events run afterwards. */
     public void kill() {
         dead = true;
@@ -140,7 +150,7 @@ public final class ScriptedConnection implements EngineOutbox {
 
     @Override
     public void connect(int link, String address) {
-        sides.put(link, network.connect(address, new LinkEnd() {
+        sides.put(link, network.connect(cutOff ? NOWHERE : address, new LinkEnd() {
             @Override
             public void onOpened() {
                 engine.onLinkOpened(link);
@@ -149,7 +159,7 @@ public final class ScriptedConnection implements EngineOutbox {
             @Override
             public void onFrame(Frame frame) {
                 if (frame instanceof ServerFrame.Attached response) {
-                    expired |= !everAttached.add(response.partition()) && !response.known();
+                    expired |= epochs.put(response.partition(), response.epoch()) != null && !response.known();
                 }
                 engine.onFrame(link, (ServerFrame) frame, world.nowMs());
                 engine.onTurnEnd();

@@ -124,6 +124,13 @@ import io.corduroy.broker.lane.LaneImage;
  * 33 LANE_BYTES     the sequence below which entries are counted, and the bytes of those that wait; follows LANE_END
  * 34 PENDING_BYTES  subscription, its part of those bytes (only if it is not 0)
  * </pre>
+ *
+ * <p>From version 9, only in checkpoints:
+ *
+ * <pre>
+ * 93 EPOCH          epoch, when it started:z, the position at which it started; oldest first
+ * 94 DELETED_SOURCE id, the last position that may have one of its messages, kind name:s [share]
+ * </pre>
  */
 public final class ItemType {
     public static final int VERSION = 9;
@@ -198,6 +205,8 @@ public final class ItemType {
     public static final int RESTORED = 90;
     public static final int SPLIT = 91;
     public static final int ELSEWHERE = 92;
+    public static final int EPOCH = 93;
+    public static final int DELETED_SOURCE = 94;
     public static final int MIRROR_POSITION = 96;
     public static final int FENCE = 97;
     public static final int MOVABLE = 100;
