@@ -142,7 +142,7 @@ final class SimulatedMember {
         connection.after(chance.between(0L, 2 * POLL_US), () -> {
             if (group.isSettled()) {
                 fetch(this::end);
-            } else if (!group.isCalm() && !replaced && chance.oneIn(12)) {
+            } else if (!group.isCalm() && !replaced && chance.oneIn(6)) {
                 mischief();
             } else if (chance.oneIn(5)) {
                 fetch(this::poll);
