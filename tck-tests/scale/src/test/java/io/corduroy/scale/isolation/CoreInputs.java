@@ -212,7 +212,7 @@ final class CoreInputs extends StreamSocketInputs {
     }
 
     private static void properties(Target target) throws Exception {
-        byte[] send = send(SESSION, head("unrouted.properties", BYTES, mostProperties(1)), new byte[0]);
+        byte[] send = send(SESSION, head("properties", BYTES, mostProperties(1)), new byte[0]);
         AdminCalls.inParallel(8, 8, number -> flood(target, LOGIN, Target.size(20, 200), i -> send));
     }
 
@@ -245,7 +245,7 @@ final class CoreInputs extends StreamSocketInputs {
         Map<String, Object> properties = new HashMap<>(ANYCAST);
         properties.putAll(Map.of("AMQ_SCHEDULED_REPEAT", 100, "AMQ_SCHEDULED_PERIOD", 3_600_000L));
         for (int bodyBytes : new int[] {Target.size(1_100_000, LARGEST_BYTES), 500_000}) {
-            byte[] send = send(SESSION, head("unrouted.repeated", BYTES, properties), new byte[bodyBytes]);
+            byte[] send = send(SESSION, head("repeated", BYTES, properties), new byte[bodyBytes]);
             AdminCalls.inParallel(4, 4, number -> {
                 try (ArtemisClient client = connect(target).logIn()) {
                     assertThat(client.call(send).error()).isEmpty();
@@ -287,7 +287,7 @@ final class CoreInputs extends StreamSocketInputs {
     }
 
     private static void uploads(Target target) throws Exception {
-        byte[] heavy = head("unrouted.unfinished", BYTES, mostProperties(true));
+        byte[] heavy = head("unfinished", BYTES, mostProperties(true));
         assertThat(flood(target, LOGIN, 1_000, i -> join(session(channel(i)), packet(72, channel(i), heavy))))
                 .contains("too many bytes");
         byte[] light = head("unfinished", BYTES, ANYCAST);
