@@ -119,6 +119,7 @@ public final class GatewayWorkload {
     }
 
     private void restartBroker(Runnable next) {
+        jobs.onRestarting();
         broker.restartInOrder(() -> {
             jobs.onRestarted();
             next.run();

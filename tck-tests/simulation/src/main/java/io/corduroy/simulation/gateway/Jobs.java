@@ -1,5 +1,6 @@
 package io.corduroy.simulation.gateway;
 
+import io.corduroy.broker.record.Feature;
 import io.corduroy.openwire.message.Messages;
 import io.corduroy.openwire.wire.Command;
 import io.corduroy.openwire.wire.Primitives;
@@ -59,6 +60,8 @@ final class Jobs {
     private final List<Job> all = new ArrayList<>();
     private long steadyFromUs;
     private long crashForgottenUs;
+    private boolean hasStopped;
+    private boolean restartFlagsAll;
 
     Jobs(World world) {
         this.world = world;
@@ -95,7 +98,7 @@ final class Jobs {
         int counted = message.redeliveryCounter() - (isPresumed(message) ? 1 : 0);
         if (job.consumed) {
             world.violated(job + " is delivered after its confirmed acknowledgment");
-        } else if (!job.seen && !job.mayBeCounted && (counted > 0 || (isPresumed(message) && !job.mayBeFlagged))) {
+        } else if (!job.seen && !job.mayBeCounted && (counted > 0 || (isPresumed(message) && !job.mayBeFlagged && !restartFlagsAll))) {
             world.violated("invariant 15: no application has seen " + job + ", but it was charged a delivery");
         }
         job.dispatches++;
@@ -120,7 +123,13 @@ final class Jobs {
 
     /** A gateway that stops flags what it has written. */
     void onStopping() {
+        hasStopped = true;
         all.forEach(job -> job.mayBeFlagged = true);
+    }
+
+    /** A log that cannot record those flags keeps them by ending its epoch as in a crash. */
+    void onRestarting() {
+        restartFlagsAll = hasStopped && !Feature.RECORDED_FLAGS.isAt(world.clusterLevel());
     }
 
     void onCrash() {
@@ -131,9 +140,10 @@ final class Jobs {
 
     /** Until a crashed node's connections are given up, the next leader cannot tell which messages they had. */
     void onRestarted() {
-        if (world.nowUs() < crashForgottenUs) {
+        if (restartFlagsAll || world.nowUs() < crashForgottenUs) {
             all.forEach(job -> job.mayBeFlagged = true);
         }
+        restartFlagsAll = false;
     }
 
     boolean isSteadySince(long timeUs) {
