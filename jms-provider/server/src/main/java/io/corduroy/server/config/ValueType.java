@@ -63,7 +63,7 @@ public final class ValueType<T> {
                 word + ", true or false",
                 text -> text.equalsIgnoreCase(word)
                         ? Optional.of(Optional.empty())
-                        : BooleanText.parseYaml(text).map(Optional::of),
+                        : BooleanText.parseYaml(text).flatMap(flag -> Optional.of(Optional.of(flag))),
                 value -> value.map(String::valueOf).orElse(word));
     }
 
