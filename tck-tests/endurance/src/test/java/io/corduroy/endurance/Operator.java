@@ -1,7 +1,5 @@
 package io.corduroy.endurance;
 
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import io.corduroy.client.AdminConnection;
 import io.corduroy.protocol.AdminVerb;
 import jakarta.jms.JMSException;
@@ -10,6 +8,8 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.Proxy;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -72,7 +72,8 @@ final class Operator implements Application {
         HttpsURLConnection request = (HttpsURLConnection) page.toURL().openConnection(Proxy.NO_PROXY);
         request.setSSLSocketFactory(cluster.tls().getSocketFactory());
         byte[] login = (SecuredCluster.ADMIN + ":" + SecuredCluster.PASSWORD).getBytes(StandardCharsets.UTF_8);
-        request.setRequestProperty("Authorization", "Basic " + Base64.getEncoder().encodeToString(login));
+        request.setRequestProperty(
+                "Authorization", "Basic " + Base64.getEncoder().encodeToString(login));
         request.setReadTimeout(60_000);
         try (InputStream in = request.getInputStream()) {
             in.transferTo(OutputStream.nullOutputStream());
