@@ -40,9 +40,7 @@ class ChangedRulesTest {
 
     /** Starts a node, or restarts it with other settings for all destinations. */
     private void start(int id, String settings) throws IOException {
-        if (nodes.containsKey(id)) {
-            nodes.remove(id).close();
-        }
+        stopNode(id);
         NodeConfig config = NodeConfig.parse("test", "destinations.rules: [{match: 'orders*', " + settings + "}]")
                 .withAssignment("node.id=" + id)
                 .withAssignment("node.data=" + directory.resolve("node-" + id))
@@ -57,6 +55,13 @@ class ChangedRulesTest {
         Node node = Node.start(config);
         nodes.put(id, node);
         node.listen();
+    }
+
+    private void stopNode(int id) {
+        Node running = nodes.remove(id);
+        if (running != null) {
+            running.close();
+        }
     }
 
     private String address(int id, int port) {
@@ -107,7 +112,7 @@ class ChangedRulesTest {
             context.commit();
             expiredMs = System.currentTimeMillis() + 3_000;
         }
-        nodes.remove(1).close();
+        stopNode(1);
         Await.until("the messages have expired", () -> System.currentTimeMillis() > expiredMs);
 
         start(1, "max-deliveries: 5, expiry-queue: expired");
