@@ -302,7 +302,6 @@ class ClusterAtRestTest {
             old.createProducer().send(old.createQueue("gone"), "hello");
             stop(1);
             assertThat(run("server", "mark-restored", "--data", data).err()).contains("cluster recover");
-            Directories.delete(data(1).resolve("partition-1"));
             Directories.delete(data(1).resolve("partition-2"));
             assertThat(run("cluster", "recover", "--data", data, "--yes").status())
                     .isZero();

@@ -286,7 +286,7 @@ final class Links {
         }
         if ((frame instanceof Welcome greeting && !installation.admit(greeting.image(), greeting.inMemory()))
                 || (frame instanceof Image later && !installation.admit(later.image()))) {
-            return onRefused(link, new Refused(ErrorCode.NOT_LEADER, Installation.REFUSAL));
+            return onRefused(link, installation.refusal(link.address, config.addresses(), nowMs));
         }
         if (frame instanceof Welcome welcome) {
             return histories.admit(config.addresses(), welcome.image())

@@ -70,9 +70,7 @@ final class Registry {
         for (PartitionInfo info : newer.partitions()) {
             Long before = info.logId() == 0 ? null : logIds.put(info.partition(), info.logId());
             if (before != null && before != info.logId()) {
-                LOG.warn(
-                        "the in-memory broker has restarted, and its messages are gone: partition={}",
-                        info.partition());
+                LOG.warn("the broker has started without its earlier messages: partition={}", info.partition());
                 seenByPartition.remove(info.partition());
                 destinationsOn(info.partition()).forEach(DestinationState::onLogReplaced);
             }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.protocol.MetadataImage;
 import io.corduroy.protocol.MetadataImage.PartitionInfo;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -27,6 +28,23 @@ class InstallationTest {
         assertThat(installation.admit(logs(5), true)).isFalse();
         assertThat(installation.admit(logs(0, 5))).isFalse();
         assertThat(installation.admit(logs(7, 8, 9), false)).isTrue();
+    }
+
+    @Test
+    void acceptsAClusterThatHasReplacedSomeOfItsLogs() {
+        installation.admit(logs(7, 8), false);
+
+        assertThat(installation.admit(logs(7, 5), false)).isTrue();
+    }
+
+    @Test
+    void givesUpOnceAllAddressesHaveLedElsewhereForAMinute() {
+        List<String> both = List.of("a", "b");
+
+        assertThat(installation.refusal("a", both, 0).code().passes()).isTrue();
+        assertThat(installation.refusal("a", both, 70_000).code().passes()).isTrue();
+        assertThat(installation.refusal("b", both, 70_000).code().passes()).isTrue();
+        assertThat(installation.refusal("a", both, 130_000).code().passes()).isFalse();
     }
 
     @Test
