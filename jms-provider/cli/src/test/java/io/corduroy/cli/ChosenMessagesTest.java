@@ -126,4 +126,16 @@ class ChosenMessagesTest {
         assertThat(run("message purge q --messages 0:99:0:00000000").status()).isEqualTo(ExitCode.USAGE);
         assertThat(must("message peek q")).contains("new");
     }
+
+    @Test
+    void aSelectorWithAnotherBrokersNamesIsTranslatedOrRefused() {
+        must("message send orders --text usual");
+        must("message send orders --text urgent --priority 9");
+
+        CommandRun refused = run("message purge orders --selector AMQSize>0");
+        must("message purge orders --selector AMQPriority>4");
+
+        assertThat(refused.err()).contains("AMQSize", "no value");
+        assertThat(must("message peek orders")).contains("usual").doesNotContain("urgent");
+    }
 }

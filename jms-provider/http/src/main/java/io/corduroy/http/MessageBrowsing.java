@@ -1,7 +1,9 @@
 package io.corduroy.http;
 
 import io.corduroy.broker.access.Right;
+import io.corduroy.client.engine.routing.ForeignSelector;
 import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.ShareLayout;
 import io.corduroy.protocol.consumer.ConsumerOptions;
 import io.corduroy.protocol.stream.StreamStart;
@@ -53,9 +55,13 @@ final class MessageBrowsing implements AutoCloseable {
         DestinationName destination = fields.destination();
         new Commands(context.node().administration())
                 .authorize(caller, "message.browse", user -> user.denial(Right.BROWSE, destination));
+        String selector = fields.text("selector").orElse("");
+        ForeignSelector.problemOf(selector).ifPresent(problem -> {
+            throw new ApiException(ErrorCode.INVALID_SELECTOR, problem);
+        });
         BrowseCursor.Query query = new BrowseCursor.Query(
                 destination,
-                fields.text("selector").orElse(""),
+                ForeignSelector.translated(selector),
                 fields.chooses("retained", "false", "true"),
                 optionsOf(fields));
         long count = fields.number("count", 1, 100, 25);

@@ -10,6 +10,7 @@ import io.corduroy.client.engine.Failure;
 import io.corduroy.client.engine.Nothing;
 import io.corduroy.client.engine.admin.AdminOperation;
 import io.corduroy.client.engine.admin.ListRows;
+import io.corduroy.client.engine.routing.ForeignSelector;
 import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
@@ -24,6 +25,7 @@ import io.corduroy.server.link.AdminEndpoint;
 import io.corduroy.server.link.LinkContext;
 import io.corduroy.server.login.UserDirectory;
 import io.corduroy.server.partition.ClientLogin;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -131,7 +133,23 @@ public final class AdminService implements AdminEndpoint {
 
     private void admit(
             AdminAuthorizer.Caller caller, AdminRequest request, Completion<List<Map<String, String>>> completion) {
-        admission.run(caller.user(), request, completion, admitted -> authorizeAndRun(caller, request, admitted));
+        admission.run(
+                caller.user(),
+                request,
+                completion,
+                admitted -> ForeignSelector.problemOf(
+                                request.text(AdminArgument.SELECTOR).orElse(""))
+                        .ifPresentOrElse(
+                                problem -> admitted.onFailed(Failure.refused(ErrorCode.INVALID_SELECTOR, problem)),
+                                () -> authorizeAndRun(caller, withOwnNames(request), admitted)));
+    }
+
+    /** A command's selector means what it means for a consumer. */
+    private static AdminRequest withOwnNames(AdminRequest request) {
+        Map<String, String> arguments = new LinkedHashMap<>(request.arguments());
+        arguments.computeIfPresent(
+                AdminArgument.SELECTOR.key(), (key, selector) -> ForeignSelector.translated(selector));
+        return new AdminRequest(request.verb(), arguments);
     }
 
     private void authorizeAndRun(

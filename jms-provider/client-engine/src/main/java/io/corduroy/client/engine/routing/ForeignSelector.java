@@ -103,7 +103,8 @@ public final class ForeignSelector {
         return JMS_MODE.matcher(renamed(selector, TO_CORE)).replaceAll("'$1DURABLE'");
     }
 
-    static String translated(String selector) {
+    /** The selector with Corduroy's names for all that has one. */
+    public static String translated(String selector) {
         if (!selector.contains("AMQ")) {
             return selector;
         }
@@ -118,7 +119,7 @@ public final class ForeignSelector {
     }
 
     /** Why a selector is refused, if it has a name that {@link #translated} leaves without a value. */
-    static Optional<String> problemOf(String selector) {
+    public static Optional<String> problemOf(String selector) {
         return WORD.matcher(STORED.matcher(selector)
                         .replaceAll(found -> found.group().startsWith("_") ? " " : "$0"))
                 .results()
