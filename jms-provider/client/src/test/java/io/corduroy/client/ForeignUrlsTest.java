@@ -62,7 +62,7 @@ class ForeignUrlsTest {
             failover:(tcp://a:1)?maxReconnectAttempts=11&connectAttempts=2 | corduroy://a:1?connectAttempts=2&reconnectTimeoutMs=10230
             tcp://a:1?reconnectAttempts=101&callTimeout=9                  | corduroy://a:1?sendTimeoutMs=9&reconnectTimeoutMs=200000
             tcp://a:1?deserializationAllowList=a,b.C;deserializationDenyList=a.x | corduroy://a:1?deserialization=!a.x,!a.x.**,a,a.**,b.C,b.C.**
-            vm://0                                                         | corduroy:embedded:?node.name=vm:0&node.keep-open=true
+            vm://0                                                         | corduroy:embedded:?node.join-only=true&node.name=vm:0&node.keep-open=true
             vm://a?broker.persistent=false&broker.useJmx=false             | corduroy:embedded:?node.name=vm:a&node.keep-open=true
             vm://a                                                         | corduroy:embedded:corduroy-data/a?node.name=vm:a&node.keep-open=true
             """)

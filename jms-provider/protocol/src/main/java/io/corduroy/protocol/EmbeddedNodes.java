@@ -14,6 +14,8 @@ import java.util.Map;
  * <p>Thread-safe.
  */
 public interface EmbeddedNodes {
+    /** An option that lets {@link #open} only share a node that runs already. */
+    String JOIN_ONLY = "join-only";
 
     /**
      * Starts a node, or shares the one that already runs in this process on the same directory. The node stops when its

@@ -36,7 +36,19 @@ public final class SharedNodes implements EmbeddedNodes {
 
     @Override
     public Share open(String directory, Map<String, String> options) throws IOException {
-        return share(directory, options, false);
+        Map<String, String> settings = new HashMap<>(options);
+        if (settings.remove(JOIN_ONLY) == null) {
+            return share(directory, settings, false);
+        }
+        String name = settings.getOrDefault(NAME, "");
+        synchronized (NODES) {
+            if (!NODES.containsKey(key(withDirectory(config(settings), directory), name))) {
+                throw new IOException(
+                        "the embedded broker " + name + " is not running, and this URL does not start one; add"
+                                + " broker.persistent=true to start it on a disk, or broker.persistent=false to start it in memory");
+            }
+            return share(directory, settings, false);
+        }
     }
 
     /** As {@link #open}; a restartable node must not be running yet, because its clients have to know that it is. */

@@ -277,6 +277,17 @@ class MigratedApplicationTest {
     }
 
     @Test
+    void aUrlThatExpectsARunningBrokerStartsNoneInMemory() {
+        for (String url : List.of("vm://77", "vm://absent?create=false")) {
+            assertThatThrownBy(() -> sendAndPeek(url, "lost at the exit"))
+                    .hasMessageContaining("broker.persistent=true");
+        }
+        sendAndPeek("vm://77?broker.persistent=false", "first");
+
+        assertThat(sendAndPeek("vm://77", "second")).isEqualTo("first");
+    }
+
+    @Test
     void theNextUrlConfiguresAVmBrokerThatHasStopped(@TempDir Path directory) {
         String url = "vm://again?node.keep-open=false&broker.dataDirectory=" + directory;
         sendAndPeek(url + "&broker.persistent=false", "discarded");

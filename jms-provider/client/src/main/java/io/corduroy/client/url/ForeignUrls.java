@@ -1,5 +1,6 @@
 package io.corduroy.client.url;
 
+import io.corduroy.protocol.EmbeddedNodes;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -156,6 +157,9 @@ public final class ForeignUrls {
         Map<String, String> ours = options.toOurs(false);
         if (persistent && (values.has("broker.persistent") || values.has("broker.datadirectory"))) {
             ours.put("node." + VmBrokers.NEEDS_DISK, "true");
+        }
+        if (!startedByUrl && !persistent && !values.has("broker.persistent")) {
+            ours.put("node." + EmbeddedNodes.JOIN_ONLY, "true");
         }
         ours.put("node.name", VmBrokers.NAME_PREFIX + name);
         ours.put(
