@@ -112,7 +112,20 @@ final class FramePeer extends Peer {
         return flood(
                 count,
                 i -> new ClientFrame.Send(
-                        1, from, ++sequence, destination, transaction, true, false, LANE, 1, 0, 0, "", 0, messages.apply(i)));
+                        1,
+                        from,
+                        ++sequence,
+                        destination,
+                        transaction,
+                        true,
+                        false,
+                        LANE,
+                        1,
+                        0,
+                        0,
+                        "",
+                        0,
+                        messages.apply(i)));
     }
 
     /** Sends runs with the most messages. */

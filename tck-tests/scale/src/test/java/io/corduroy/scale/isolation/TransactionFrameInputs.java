@@ -1,8 +1,5 @@
 package io.corduroy.scale.isolation;
 
-import io.corduroy.protocol.message.MessageFields;
-import io.corduroy.protocol.message.MessageEncoder;
-import java.util.function.IntFunction;
 import static io.corduroy.scale.isolation.ConsumerFrameInputs.HELD;
 import static io.corduroy.scale.isolation.FrameInputs.input;
 import static io.corduroy.scale.isolation.FramePeer.ID;
@@ -13,9 +10,12 @@ import io.corduroy.protocol.BranchId;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.message.MessageEncoder;
+import io.corduroy.protocol.message.MessageFields;
 import java.nio.ByteBuffer;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
 /** The frames of local and XA transactions. */
@@ -28,7 +28,10 @@ final class TransactionFrameInputs {
     static List<CostlyInput> all() {
         return List.of(
                 input("Commit", "the most sends", target -> largestCommit(target, any -> PLAIN)),
-                input("Commit", "the most duplicate IDs", target -> largestCommit(target, TransactionFrameInputs::withDuplicateId)),
+                input(
+                        "Commit",
+                        "the most duplicate IDs",
+                        target -> largestCommit(target, TransactionFrameInputs::withDuplicateId)),
                 input("Rollback", "the most acknowledgments, resumed", TransactionFrameInputs::largestRollback),
                 input("Rollback", "the most ranges of a closed consumer", TransactionFrameInputs::orphanedRollback)
                         .spoilingServer(),

@@ -98,7 +98,9 @@ final class Jobs {
         int counted = message.redeliveryCounter() - (isPresumed(message) ? 1 : 0);
         if (job.consumed) {
             world.violated(job + " is delivered after its confirmed acknowledgment");
-        } else if (!job.seen && !job.mayBeCounted && (counted > 0 || (isPresumed(message) && !job.mayBeFlagged && !restartFlagsAll))) {
+        } else if (!job.seen
+                && !job.mayBeCounted
+                && (counted > 0 || (isPresumed(message) && !job.mayBeFlagged && !restartFlagsAll))) {
             world.violated("invariant 15: no application has seen " + job + ", but it was charged a delivery");
         }
         job.dispatches++;
