@@ -1,5 +1,6 @@
 package io.corduroy.cli;
 
+import io.corduroy.client.engine.routing.ForeignSelector;
 import io.corduroy.client.AdminConnection;
 import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminColumn;
@@ -60,7 +61,9 @@ final class AdminCall implements Callable<Integer> {
     public Integer call() {
         Map<String, String> arguments = arguments();
         try {
-            verb.parse(arguments);
+            ForeignSelector.inCommand(verb.parse(arguments))
+                    .text(AdminArgument.SELECTOR)
+                    .ifPresent(selector -> arguments.put(AdminArgument.SELECTOR.key(), selector));
         } catch (InvalidArgumentException e) {
             throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()), e);
         }

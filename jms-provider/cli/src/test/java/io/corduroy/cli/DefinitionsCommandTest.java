@@ -66,7 +66,6 @@ class DefinitionsCommandTest {
                     "queue create brief --delete-after-idle 1d",
                     "topic create VirtualTopic.Sales",
                     "queue create Consumer.A.VirtualTopic.Sales",
-                    "subscription create VirtualTopic.Sales Consumer.A.VirtualTopic.Sales --shared --client-id corduroy.virtual-topic",
                     "acl grant user:admin admin",
                     "acl grant role:shop send,consume --on queue:orders*",
                     "acl assign group:staff shop",

@@ -1,5 +1,6 @@
 package io.corduroy.server.admin;
 
+import io.corduroy.protocol.InvalidArgumentException;
 import io.corduroy.broker.access.AuditLog;
 import io.corduroy.broker.access.Permissions;
 import io.corduroy.broker.access.Right;
@@ -105,7 +106,7 @@ public final class AdminService implements AdminEndpoint {
     /** Authorizes a request and carries it out. The completion runs on an event loop or a shared thread, and must not block. */
     public void execute(
             AdminAuthorizer.Caller caller, AdminRequest request, Completion<List<Map<String, String>>> completion) {
-        if (caller.source() == AdminAuthorizer.Source.HTTP || caller.source() == AdminAuthorizer.Source.JMX) {
+        if (isOfOperator(caller)) {
             executeForOperator(caller, request, completion);
         } else {
             admit(caller, request, completion);
@@ -133,23 +134,22 @@ public final class AdminService implements AdminEndpoint {
 
     private void admit(
             AdminAuthorizer.Caller caller, AdminRequest request, Completion<List<Map<String, String>>> completion) {
-        admission.run(
-                caller.user(),
-                request,
-                completion,
-                admitted -> ForeignSelector.problemOf(
-                                request.text(AdminArgument.SELECTOR).orElse(""))
-                        .ifPresentOrElse(
-                                problem -> admitted.onFailed(Failure.refused(ErrorCode.INVALID_SELECTOR, problem)),
-                                () -> authorizeAndRun(caller, withOwnNames(request), admitted)));
+        admission.run(caller.user(), request, completion, admitted -> {
+            try {
+                authorizeAndRun(caller, mayBeImported(caller, request) ? request : ForeignSelector.inCommand(request), admitted);
+            } catch (InvalidArgumentException e) {
+                admitted.onFailed(Failure.refused(ErrorCode.INVALID_SELECTOR, String.valueOf(e.getMessage())));
+            }
+        });
     }
 
-    /** A command's selector means what it means for a consumer. */
-    private static AdminRequest withOwnNames(AdminRequest request) {
-        Map<String, String> arguments = new LinkedHashMap<>(request.arguments());
-        arguments.computeIfPresent(
-                AdminArgument.SELECTOR.key(), (key, selector) -> ForeignSelector.translated(selector));
-        return new AdminRequest(request.verb(), arguments);
+    /** "definitions import" has to restore a stored selector as it is. The command checks one that the user has typed. */
+    private static boolean mayBeImported(AdminAuthorizer.Caller caller, AdminRequest request) {
+        return (request.verb() == AdminVerb.SUBSCRIPTION_CREATE || request.verb() == AdminVerb.TOPIC_BIND) && !isOfOperator(caller);
+    }
+
+    private static boolean isOfOperator(AdminAuthorizer.Caller caller) {
+        return caller.source() == AdminAuthorizer.Source.HTTP || caller.source() == AdminAuthorizer.Source.JMX;
     }
 
     private void authorizeAndRun(

@@ -1,5 +1,9 @@
 package io.corduroy.client.engine.routing;
 
+import java.util.LinkedHashMap;
+import io.corduroy.protocol.AdminArgument;
+import io.corduroy.protocol.AdminRequest;
+import io.corduroy.protocol.InvalidArgumentException;
 import io.corduroy.protocol.Origin;
 import java.util.HashMap;
 import java.util.Map;
@@ -126,6 +130,21 @@ public final class ForeignSelector {
                 .map(MatchResult::group)
                 .flatMap(word -> problemOfWord(word).stream())
                 .findFirst();
+    }
+
+    /**
+     * An administrative request whose selector means what it means for a consumer.
+     *
+     * @throws InvalidArgumentException if a consumer would be refused
+     */
+    public static AdminRequest inCommand(AdminRequest request) throws InvalidArgumentException {
+        Optional<String> problem = request.text(AdminArgument.SELECTOR).flatMap(ForeignSelector::problemOf);
+        if (problem.isPresent()) {
+            throw new InvalidArgumentException(problem.get());
+        }
+        Map<String, String> arguments = new LinkedHashMap<>(request.arguments());
+        arguments.computeIfPresent(AdminArgument.SELECTOR.key(), (key, selector) -> translated(selector));
+        return new AdminRequest(request.verb(), arguments);
     }
 
     private static Optional<String> problemOfWord(String word) {
