@@ -292,47 +292,16 @@ class TopicMovesTest {
         assertThat(mayHaveSubscribed()).isTrue();
     }
 
-    private ClientFrame.Send grouped() {
-        return publisher.draft(producer, topic, "grouped").groupId("g").frame();
-    }
-
+    /** A subscriber must not be able to stop a topic's publishers, which may not wait for the result of a send. */
     @Test
-    void aPatternIsRefusedIfATopicWithGroupsCannotMove() {
-        publisher.subscribe(1, topic, DURABLE, "");
-        publisher.ask(grouped(), ServerFrame.SendConfirmed.class);
-
-        gather();
-
-        ServerFrame.Failed refusal = subscriber.take(ServerFrame.Failed.class);
-        assertThat(refusal.code()).isEqualTo(ErrorCode.IN_USE);
-        assertThat(refusal.text()).contains("a.b", "--layout gathered", "layout: hashed");
-    }
-
-    @Test
-    void aTopicThatCouldNotMoveRefusesItsFirstGroup() {
+    void aTopicThatCannotMoveStillDeliversItsGroupsToAPattern() {
         publisher.subscribe(1, topic, DURABLE, "");
         gather();
-        assertThat(mayHaveSubscribed()).isTrue();
         subscriber.subscribe(1, wildcard, NON_DURABLE, "");
 
-        ServerFrame.SendRejected refusal = publisher.ask(grouped(), ServerFrame.SendRejected.class);
+        publisher.ask(
+                publisher.draft(producer, topic, "grouped").groupId("g").frame(), ServerFrame.SendConfirmed.class);
 
-        assertThat(refusal.text()).contains("a.b", "a.*", "layout: hashed");
-        publisher.send(producer, topic, "plain");
-        assertThat(subscriber.takeTexts()).containsExactly("plain");
-    }
-
-    @Test
-    void aPatternThatAlreadyGetsATopicsGroupsKeepsWorking() {
-        publisher.subscribe(1, topic, DURABLE, "");
-        publisher.ask(grouped(), ServerFrame.SendConfirmed.class);
-        subscriber.subscribe(1, wildcard, NON_DURABLE, "");
-        subscriber.received.clear();
-
-        gather();
-        publisher.ask(grouped(), ServerFrame.SendConfirmed.class);
-
-        assertThat(mayHaveSubscribed()).isTrue();
         assertThat(subscriber.takeTexts()).containsExactly("grouped");
     }
 

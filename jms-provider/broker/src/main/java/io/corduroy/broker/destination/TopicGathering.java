@@ -1,7 +1,6 @@
 package io.corduroy.broker.destination;
 
 import io.corduroy.broker.journal.Journal;
-import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSetting;
@@ -49,20 +48,5 @@ public final class TopicGathering {
             settings.put(LAYOUT, ShareLayout.GATHERED);
         }
         return settings;
-    }
-
-    /** Whether a topic is not gathered although neither its creator nor the configuration has chosen a layout for it. */
-    public static boolean isLeftApart(Destination topic, PartitionState state, Journal journal) {
-        return state.movableTopics().contains(topic)
-                && journal.configured(topic.name()).layout().isEmpty();
-    }
-
-    /** The error text for a subscription or send that would let a pattern get the groups of such a topic. */
-    public static String groupsApart(Destination topic, String pattern) {
-        return "the pattern " + pattern + " could get the message groups of " + topic.name()
-                + " out of order, because that topic is in use on"
-                + " another log partition than the pattern's other topics. Move it with \"corduroy topic alter "
-                + topic.name().name()
-                + " --layout gathered\" or, if no group spans several topics, configure \"layout: hashed\" for it";
     }
 }

@@ -90,19 +90,13 @@ public final class TopicMoves {
         final LinkSide link;
         final long requestId;
         final TopicPattern pattern;
-        final Destination wildcard;
         final Set<Destination> found = new LinkedHashSet<>();
-
-        /** The matching topics that have had message groups. */
-        final List<Destination> grouped = new ArrayList<>(0);
-
         int lastSearchedId;
 
-        Request(LinkSide link, long requestId, TopicPattern pattern, Destination wildcard) {
+        Request(LinkSide link, long requestId, TopicPattern pattern) {
             this.link = link;
             this.requestId = requestId;
             this.pattern = pattern;
-            this.wildcard = wildcard;
         }
 
         boolean matches(Destination topic) {
@@ -123,8 +117,7 @@ public final class TopicMoves {
 
     public void onGather(LinkSide link, ClientFrame.GatherTopics command) {
         Optional<TopicPattern> pattern = TopicPattern.of(command.wildcard());
-        Destination wildcard = state.destination(command.wildcard());
-        if (pattern.isEmpty() || wildcard == null) {
+        if (pattern.isEmpty() || state.destination(command.wildcard()) == null) {
             link.done(command.requestId()); // the subscription fails by itself
         } else if (unappliedRequests + searching.size() + waiting.size() >= MAX_REQUESTS) {
             link.failed(
@@ -133,7 +126,7 @@ public final class TopicMoves {
                     "too many wildcard subscriptions are being opened; try again");
         } else {
             // A topic that was created without knowledge of the pattern may not be applied yet.
-            Request request = new Request(link, command.requestId(), pattern.get(), wildcard);
+            Request request = new Request(link, command.requestId(), pattern.get());
             unappliedRequests++;
             journal.whenApplied(() -> {
                 unappliedRequests--;
@@ -219,13 +212,8 @@ public final class TopicMoves {
             Destination topic = nextTopicFor(request);
             if (topic == null) {
                 onSearched(searching.remove());
-            } else if (request.matches(topic)) {
-                if (canMove(topic)) {
-                    request.found.add(topic);
-                }
-                if (topic.hasHadGroups()) {
-                    request.grouped.add(topic);
-                }
+            } else if (request.matches(topic) && canMove(topic)) {
+                request.found.add(topic);
             }
         }
         if (!searching.isEmpty()) {
@@ -253,7 +241,7 @@ public final class TopicMoves {
         journal.applyTransient();
         overlapping.add(topic -> topic.hasMoved() && topic.relay() == null && request.matches(topic), journal.nowMs());
         if (request.found.isEmpty() && leaving.isEmpty() && overlapping.isEmpty()) {
-            respond(request);
+            request.link.done(request.requestId);
             return;
         }
         request.found.removeIf(topic -> wanted.contains(topic) || leaving.contains(topic));
@@ -305,26 +293,10 @@ public final class TopicMoves {
         if (wanted.isEmpty() && leaving.isEmpty()) {
             endRound();
             if (overlapping.isEmpty()) {
-                waiting.forEach(this::respond);
+                waiting.forEach(request -> request.link.done(request.requestId));
                 waiting.clear();
                 dueMs = earlier.isEmpty() ? Long.MAX_VALUE : dueMs;
             }
-        }
-    }
-
-    /** A pattern that has subscriptions already gets its topics' groups, and refusing its consumers would only hold them up. */
-    private void respond(Request request) {
-        Optional<Destination> apart = request.grouped.stream()
-                .filter(topic ->
-                        request.wildcard.subscriptions().isEmpty() && TopicGathering.isLeftApart(topic, state, journal))
-                .findFirst();
-        if (apart.isPresent()) {
-            request.link.failed(
-                    request.requestId,
-                    ErrorCode.IN_USE,
-                    TopicGathering.groupsApart(apart.get(), request.pattern.toString()));
-        } else {
-            request.link.done(request.requestId);
         }
     }
 

@@ -1,18 +1,15 @@
 package io.corduroy.broker.send;
 
-import io.corduroy.broker.destination.TopicGathering;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.ShareLayout;
 import io.corduroy.protocol.frame.ClientFrame.Send;
 import io.corduroy.protocol.routing.TopicPattern;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,31 +35,15 @@ final class PatternGroups {
 
     /** Whether a message has a group and a pattern with subscriptions matches its topic. */
     boolean includes(Send send, Destination topic) {
-        return subscribedPatternFor(send, topic) != null;
-    }
-
-    private @Nullable Destination subscribedPatternFor(Send send, Destination topic) {
-        if (!send.groupId().isEmpty()) {
-            for (Destination wildcard : state.routes().wildcardsOf(topic)) {
-                if (!wildcard.subscriptions().isEmpty()) {
-                    return wildcard;
-                }
+        if (send.groupId().isEmpty()) {
+            return false;
+        }
+        for (Destination wildcard : state.routes().wildcardsOf(topic)) {
+            if (!wildcard.subscriptions().isEmpty()) {
+                return true;
             }
         }
-        return null;
-    }
-
-    /** Refuses the first group of a topic that could not be gathered. A NON_PERSISTENT send is not awaited, so refusing it would lose it. */
-    @Nullable
-    Refusal refusal(Send send, Destination topic) {
-        Destination wildcard = topic.hasHadGroups() || !send.persistent() ? null : subscribedPatternFor(send, topic);
-        return wildcard != null && TopicGathering.isLeftApart(topic, state, journal)
-                ? new Refusal(ErrorCode.IN_USE, TopicGathering.groupsApart(topic, patternOf(wildcard)))
-                : null;
-    }
-
-    private static String patternOf(Destination wildcard) {
-        return wildcard.name().name().substring(TopicPattern.PREFIX.length());
+        return false;
     }
 
     /** Warns once per topic if the pattern's other topics are expected on another partition. */
@@ -71,7 +52,7 @@ final class PatternGroups {
             return;
         }
         for (Destination wildcard : state.routes().wildcardsOf(topic)) {
-            String pattern = patternOf(wildcard);
+            String pattern = wildcard.name().name().substring(TopicPattern.PREFIX.length());
             int expected = partitionOf(pattern);
             if (expected != partition && !wildcard.subscriptions().isEmpty() && reported.add(topic.id())) {
                 LOG.warn(

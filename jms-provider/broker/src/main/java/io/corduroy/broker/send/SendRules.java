@@ -19,10 +19,8 @@ final class SendRules {
     private final Journal journal;
     private final Placement placement;
     private final LargeSends large;
-    private final PatternGroups patternGroups;
 
-    SendRules(Journal journal, Placement placement, LargeSends large, PatternGroups patternGroups) {
-        this.patternGroups = patternGroups;
+    SendRules(Journal journal, Placement placement, LargeSends large) {
         this.journal = journal;
         this.placement = placement;
         this.large = large;
@@ -82,7 +80,7 @@ final class SendRules {
                     destination.name()
                             + " is a stream and accepts no large messages, which are sent in chunks; send a smaller body");
         }
-        return kind.isFromOutbox() ? null : patternGroups.refusal(send, destination);
+        return null;
     }
 
     private @Nullable Refusal ofMessage(AttachedClient client, ProducerProgress progress, Send send) {

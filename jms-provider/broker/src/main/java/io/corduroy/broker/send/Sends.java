@@ -88,7 +88,7 @@ public final class Sends {
         this.duplicateIds = new DuplicateIdLimit(partition, state, journal, limits);
         this.patternGroups = new PatternGroups(partition, state, journal);
         this.large = new LargeSends(partition, context.config(), journal, clients, limits);
-        this.rules = new SendRules(journal, placement, large, patternGroups);
+        this.rules = new SendRules(journal, placement, large);
         this.logs = new LogChoice(state, journal, patternGroups);
         this.confirmations = new Confirmations((progress, first, last) -> {
             AttachedClient client = clients.find(progress.producer.client().instance());
