@@ -8,6 +8,7 @@ import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.message.MessageFields;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -409,5 +410,27 @@ class RedeliveryTest {
         client.closeSession(1);
         assertThat(partition.depth(dead)).isEqualTo(1);
         partition.assertRebuilt();
+    }
+
+    @Test
+    void aFlagLeavesOutTheMessagesThatASelectorHasPassedOver() {
+        TestPartition own = new TestPartition();
+        TestClient gateway = TestClient.attached(own);
+        int jobs = gateway.open(TestClient.ORDERS);
+        long sender = gateway.producer(1);
+        gateway.send(sender, jobs, "passed over");
+        gateway.tell(gateway.draft(sender, jobs, "")
+                .message(new MessageFields().property("wanted", true).text("written"))
+                .frame());
+        gateway.done(gateway.consumer(1, 1, jobs, "wanted", 10));
+
+        gateway.done(
+                ClientFrame.Release.flag(1, gateway.nextRequest(), 1, TestClient.rangesOf(gateway.takeDeliveries())));
+        gateway.closeConsumer(1, List.of());
+        gateway.consume(2, jobs, 10);
+
+        assertThat(gateway.takeDeliveries())
+                .extracting(ServerFrame.Deliver::deliveryCount)
+                .containsExactly(1, 2);
     }
 }

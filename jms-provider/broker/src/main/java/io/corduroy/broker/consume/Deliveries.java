@@ -22,6 +22,7 @@ import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.Subscription;
 import io.corduroy.broker.timer.Redelivery;
 import io.corduroy.broker.transaction.Transactions;
+import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.LaneRangeSet;
@@ -372,7 +373,8 @@ public final class Deliveries {
     private void flag(Consumer consumer, List<LaneRange> ranges) {
         SubscriptionDelivery delivery = consumer.delivery();
         if (delivery != null && !delivery.subscription().isDeleted()) {
-            heldOf(consumer, ranges).forEach(delivery.subscription()::flagUpTo);
+            int mostApart = journal.tuning().get(Threshold.FLAGGED_APART);
+            heldOf(consumer, ranges).forEach(range -> delivery.subscription().flag(range, mostApart));
             clients.onFlagged(delivery.subscription());
         }
     }

@@ -1,8 +1,11 @@
 package io.corduroy.broker.lane;
 
+import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.LaneRangeSet;
 import java.util.BitSet;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The progress of one subscription in one lane. Acknowledgments are durable. The taken state (in flight or otherwise
@@ -24,7 +27,11 @@ public final class LaneProgress {
 
     private long dispatchMark;
     private long redeliveredBelow;
-    private long flaggedBelow;
+    private long allFlaggedBelow;
+
+    /** Flagged entries from {@link #allFlaggedBelow} on, as those of lane 0. */
+    private @Nullable LaneRangeSet flagged;
+
     /** No record lowers {@link #redeliveredBelow} below this: its writer did not know of the doubt. */
     private long doubtedBelow;
 
@@ -280,12 +287,31 @@ public final class LaneProgress {
 
     /** Entries below may have been returned without a delivery count; volatile. The dispatch mark covers them after a crash. */
     public long flaggedBelow() {
-        return flaggedBelow;
+        return flagged == null ? allFlaggedBelow : Math.max(allFlaggedBelow, flagged.end(0));
     }
 
-    /** Raises {@link #flaggedBelow}. */
+    public boolean isFlagged(long sequence) {
+        return sequence < allFlaggedBelow || (flagged != null && flagged.contains(0, sequence));
+    }
+
+    /** Flags some entries. A selector may have passed over earlier ones, which are flagged too only if there are too many to remember. */
+    public void flag(long first, long last, int mostApart) {
+        LaneRangeSet apart = flagged == null ? new LaneRangeSet() : flagged;
+        long oldest = nextPending(0);
+        if (oldest > 0) {
+            apart.remove(0, 0, oldest - 1);
+        }
+        apart.add(new LaneRange(0, first, last));
+        flagged = apart;
+        if (apart.count() > mostApart) {
+            allFlaggedBelow = flaggedBelow();
+            flagged = null;
+        }
+    }
+
+    /** Flags all entries below a sequence. */
     public void flagBelow(long sequence) {
-        flaggedBelow = Math.max(flaggedBelow, sequence);
+        allFlaggedBelow = Math.max(allFlaggedBelow, sequence);
     }
 
     /** Flags the entries below the dispatch mark as redelivered. */

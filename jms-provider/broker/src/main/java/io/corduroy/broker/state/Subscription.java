@@ -339,7 +339,7 @@ public final class Subscription {
     public int nextDeliveryCount(int lane, long sequence) {
         LaneProgress progress = lanes[lane];
         boolean before = progress != null && sequence < progress.redeliveredBelow();
-        int least = progress != null && sequence < progress.flaggedBelow() ? 2 : 1;
+        int least = progress != null && progress.isFlagged(sequence) ? 2 : 1;
         return Math.max(least, 1 + releasedCount(lane, sequence) + (before ? 1 : 0));
     }
 
@@ -353,6 +353,14 @@ public final class Subscription {
         LaneProgress progress = lanes[range.lane()];
         if (progress != null) {
             progress.flagBelow(range.lastSequence() + 1);
+        }
+    }
+
+    /** The same for only the messages of a range, as long as at most a number of them are flagged one by one. */
+    public void flag(LaneRange range, int mostApart) {
+        LaneProgress progress = lanes[range.lane()];
+        if (progress != null) {
+            progress.flag(range.firstSequence(), range.lastSequence(), mostApart);
         }
     }
 

@@ -203,6 +203,8 @@ public enum Threshold {
     PLACE_WORD_BITS(0, 6),
     /** The work of one step of an administrative list, in characters examined. */
     LIST_WORK_PER_STEP(1, 1 << 16),
+    /** The messages of a lane that are flagged as redelivered one by one. Beyond that, all earlier ones are flagged too. */
+    FLAGGED_APART(0, 16_384),
     /** A resuming client is checked against this many epochs. One that has missed more of them is accepted. */
     REMEMBERED_EPOCHS(16, 256),
     /** A zone of the trace index begins as a window of the log whose size is this power of two. */
