@@ -134,6 +134,7 @@ class ChangedRulesTest {
             max-deliveries             | dead-letter-queue: '', max-deliveries: 9   | dead-letter-queue: '', max-deliveries: 2
             dead-letter-non-persistent | exclusive: false                           | dead-letter-non-persistent: false
             overflow                   | max-messages: 5                            | max-messages: 5, overflow: drop-oldest
+            max-messages               | exclusive: false                           | max-messages: 5, overflow: drop-oldest
             """, quoteCharacter = '"')
     void aChangeThatCanDeleteMessagesIsAProblemUntilItIsApplied(String key, String before, String after)
             throws Exception {

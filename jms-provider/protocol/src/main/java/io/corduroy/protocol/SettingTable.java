@@ -109,12 +109,13 @@ public final class SettingTable {
         return settings;
     }
 
-    /** Whether the change of one setting can delete messages that are stored already. */
+    /**
+     * Whether the change of one setting can delete messages that are stored already. A limit counts if it comes with {@code drop-oldest},
+     * because without that policy it would stop the producers instead.
+     */
     public static boolean couldDelete(
             DestinationSetting changed, DestinationSettings before, DestinationSettings after) {
         boolean drops = after.overflow() == OverflowPolicy.DROP_OLDEST;
-        // A change to drop-oldest counts for the policy, and not for the limits.
-        boolean keepsDropping = drops && before.overflow() == OverflowPolicy.DROP_OLDEST;
         boolean dropsNonPersistent =
                 DestinationSetting.DEAD_LETTER_NON_PERSISTENT.textIn(after).equals("false");
         return switch (changed) {
@@ -131,13 +132,13 @@ public final class SettingTable {
             case SUBSCRIPTION_IDLE_TIME ->
                 isLower(after.extras().subscriptionIdleMs(), before.extras().subscriptionIdleMs());
             case OVERFLOW -> drops;
-            case MAX_MESSAGES -> keepsDropping && isLower(after.maxMessages(), before.maxMessages());
-            case MAX_BYTES -> keepsDropping && isLower(after.maxBytes(), before.maxBytes());
+            case MAX_MESSAGES -> drops && isLower(after.maxMessages(), before.maxMessages());
+            case MAX_BYTES -> drops && isLower(after.maxBytes(), before.maxBytes());
             case SUBSCRIPTION_LIMITS ->
                 SubscriptionLimits.parse(after.subscriptionLimits())
                                 .orElseThrow()
                                 .uses(OverflowPolicy.DROP_OLDEST)
-                        || keepsDropping; // a subscription may lose the entry that exempts it
+                        || drops; // a subscription may lose the entry that exempts it
             case EXPIRY_QUEUE -> after.expiryQueue().isEmpty();
             case DEAD_LETTER_QUEUE -> after.deadLetterQueue().isEmpty();
             case DEAD_LETTER_NON_PERSISTENT -> dropsNonPersistent;
