@@ -64,6 +64,12 @@ class ForeignSyntaxTest {
     }
 
     @Test
+    void twoNamesDoNotMeetInANewQueueBecauseOfTheirColons() {
+        assertThatThrownBy(() -> ours.createProducer().send(ours.createQueue("Orders::" + name), "order"))
+                .hasMessageContaining("routing=false");
+    }
+
+    @Test
     void aWildcardQueueThatWouldLeaveAnotherToFillUpIsRefused() {
         String prefix = "Consumer." + name + ".VirtualTopic.";
         ours.createConsumer(ours.createQueue(prefix + "orders")).close();
@@ -79,6 +85,7 @@ class ForeignSyntaxTest {
                 "_AMQ_GROUP_ID = 'g'",
                 "AMQGroupID = 'g' AND AMQDurable = 'DURABLE' AND AMQTimestamp > 0",
                 "note = 'it''s AMQSize'",
+                "scheduledJobId = 7",
                 "\"scheduledJobId\" = 7"
             })
     void aSelectorIsTranslated(String selector) throws JMSException {

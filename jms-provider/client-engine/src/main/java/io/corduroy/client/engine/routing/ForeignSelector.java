@@ -1,11 +1,11 @@
 package io.corduroy.client.engine.routing;
 
-import java.util.LinkedHashMap;
 import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.InvalidArgumentException;
 import io.corduroy.protocol.Origin;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.MatchResult;
@@ -50,6 +50,9 @@ public final class ForeignSelector {
     /** Artemis' properties that are stored in another form: a group's name, and a test of a dead letter's origin. */
     private static final Pattern STORED = Pattern.compile(
             QUOTED + "|" + APART.formatted("(?:(_AMQ_GROUP_ID)|_AMQ_ORIG_(ADDRESS|QUEUE)\\s*+=\\s*+'([^']*+)'(?!'))"));
+
+    /** Any other name may be that of an application's own property. */
+    private static final Pattern RESERVED = Pattern.compile("_?AMQ|JMS|dlq");
 
     private static final String DELIVERY_COUNT = "JMSXDeliveryCount";
 
@@ -155,7 +158,8 @@ public final class ForeignSelector {
             return Optional.of("a selector cannot use an AMQP annotation; use an application property");
         }
         return alternativeTo(word)
-                .filter(advice -> !TO_JMS.containsKey(word))
+                .filter(advice ->
+                        !TO_JMS.containsKey(word) && RESERVED.matcher(word).lookingAt())
                 .map(advice -> "Corduroy gives " + word + " no value in a selector; " + advice + ", or write \"" + word
                         + "\" in double quotes for a property that the sender has set");
     }

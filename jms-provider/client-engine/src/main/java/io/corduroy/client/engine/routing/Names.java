@@ -52,7 +52,7 @@ public final class Names {
         this.literals = new LiteralNames(catalog, rules);
         this.bindings = new VirtualBindings(calls, catalog, sessionIds, consumerIds);
         this.services = new ServiceNames(catalog, rules);
-        QualifiedNames qualified = new QualifiedNames(catalog);
+        QualifiedNames qualified = new QualifiedNames(catalog, !rules.trusted());
         this.producers = new ProducerNames(catalog, literals, qualified, bindings);
         this.consumers = new ConsumerNames(catalog, literals, qualified, rules);
         this.bare = new BareNames(catalog, rules);

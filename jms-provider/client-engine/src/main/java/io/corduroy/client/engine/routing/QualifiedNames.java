@@ -20,7 +20,11 @@ final class QualifiedNames {
 
     private final BrokerCatalog catalog;
 
-    QualifiedNames(BrokerCatalog catalog) {
+    /** Whether a send may create the queue of another address, where names such as a::created and b::created would then meet. */
+    private final boolean createsQueues;
+
+    QualifiedNames(BrokerCatalog catalog, boolean createsQueues) {
+        this.createsQueues = createsQueues;
         this.catalog = catalog;
     }
 
@@ -35,7 +39,15 @@ final class QualifiedNames {
         if (isOwnAddress(name) || !name.first().kind().isQueue()) {
             isQueue.onDone(isOwnAddress(name));
         } else {
-            existingSubscription(name, completion.after(existing -> isQueue.onDone(existing.isEmpty())));
+            existingSubscription(name, completion.after(existing -> {
+                if (existing.isPresent() || createsQueues) {
+                    isQueue.onDone(existing.isEmpty());
+                } else {
+                    catalog.exists(
+                            name.first(),
+                            checking(completion, exists -> completion.onDone(List.of(anycastQueue(name, exists)))));
+                }
+            }));
         }
     }
 
