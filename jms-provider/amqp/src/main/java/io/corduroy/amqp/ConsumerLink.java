@@ -349,5 +349,8 @@ final class ConsumerLink extends AmqpLink implements Receiver.Listener {
                 failure.code() == ErrorCode.DESTINATION_UNKNOWN
                         ? Errors.of(AmqpError.RESOURCE_DELETED, failure.text())
                         : Errors.of(failure));
+        if (failure.code() == ErrorCode.MESSAGE_TOO_LARGE && connection.isQpidJms) {
+            connection.socket.onFailed(failure); // its browser would end as if it had shown every message
+        }
     }
 }

@@ -32,6 +32,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import org.apache.activemq.ActiveMQConnectionFactory;
 import org.apache.activemq.artemis.jms.client.ActiveMQJMSConnectionFactory;
+import org.apache.qpid.jms.JmsConnectionFactory;
 import org.apache.qpid.protonj2.types.Symbol;
 import org.apache.qpid.protonj2.types.transport.Attach;
 import org.apache.qpid.protonj2.types.transport.Detach;
@@ -151,14 +152,17 @@ class OversizedMessagesTest {
 
     /** Their enumerations cannot throw. */
     @ParameterizedTest
-    @CsvSource({"openwire,''", "core,''", "core,?reconnectAttempts=-1&retryInterval=10"})
+    @CsvSource({"openwire,''", "amqp,''", "core,''", "core,?reconnectAttempts=-1&retryInterval=10"})
     void aJmsBrowserEndsAndItsExceptionListenerIsTold(String protocol, String options) throws Exception {
         fillWithALargeOneInTheMiddle();
         ConnectionFactory factory = protocol.equals("core")
                 ? new ActiveMQJMSConnectionFactory(
                         "tcp://" + broker.artemisAddress().orElseThrow() + options)
-                : new ActiveMQConnectionFactory(
-                        "tcp://" + broker.openWireAddress().orElseThrow());
+                : protocol.equals("amqp")
+                        ? new JmsConnectionFactory(
+                                "amqp://" + broker.amqpAddress().orElseThrow())
+                        : new ActiveMQConnectionFactory(
+                                "tcp://" + broker.openWireAddress().orElseThrow());
         CompletableFuture<JMSException> told = new CompletableFuture<>();
         try (Connection connection = factory.createConnection()) {
             connection.setExceptionListener(told::complete);
