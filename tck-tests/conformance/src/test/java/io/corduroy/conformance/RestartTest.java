@@ -18,6 +18,7 @@ import jakarta.jms.MessageProducer;
 import jakarta.jms.Queue;
 import jakarta.jms.Session;
 import jakarta.jms.Topic;
+import jakarta.jms.TransactionRolledBackException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -234,16 +235,37 @@ class RestartTest {
     }
 
     @Test
-    void aTransactionWithMessagesThatDoNotPersistIsCommittedAfterARestart() throws Exception {
+    void aTransactionThatLostASendInARestartIsRolledBack() throws Exception {
         Queue fleeting = plain.createQueue(own("fleeting"));
         sendNonPersistent(plain, fleeting, "x", "y");
         send(plain, in, "a");
         Session session = transacted();
         MessageConsumer consumer = session.createConsumer(fleeting);
         MessageProducer producer = session.createProducer(out);
+        MessageConsumer requests = session.createConsumer(in);
         next(consumer);
-        producer.send(next(session.createConsumer(in)));
-        sendNonPersistent(session, out, "lost or not");
+        producer.send(next(requests));
+        sendNonPersistent(session, out, "lost");
+        send(session, out, "b");
+
+        server.restart();
+
+        sendNonPersistent(session, out, "sent after");
+        send(session, out, "c");
+        assertThatThrownBy(session::commit)
+                .isInstanceOf(TransactionRolledBackException.class)
+                .hasMessageContaining("NON_PERSISTENT");
+        assertThat(browse(plain, out)).isEmpty();
+        assertThat(browse(plain, fleeting)).isEmpty();
+        assertThat(text(next(requests))).isEqualTo("a");
+    }
+
+    @Test
+    void aTransactionThatReceivedAMessageThatDoesNotPersistIsCommittedAfterARestart() throws Exception {
+        Queue fleeting = plain.createQueue(own("fleeting"));
+        sendNonPersistent(plain, fleeting, "x", "y");
+        Session session = transacted();
+        next(session.createConsumer(fleeting));
         send(session, out, "b");
 
         server.restart();
@@ -251,8 +273,7 @@ class RestartTest {
         sendNonPersistent(session, out, "sent after");
         send(session, out, "c");
         session.commit();
-        assertThat(browse(plain, in)).isEmpty();
-        assertThat(browse(plain, out)).contains("a", "b", "c", "sent after").doesNotHaveDuplicates();
+        assertThat(browse(plain, out)).containsExactly("b", "sent after", "c");
         assertThat(browse(plain, fleeting)).isEmpty();
     }
 
