@@ -1,7 +1,7 @@
 package io.corduroy.cli;
 
-import io.corduroy.client.engine.routing.ForeignSelector;
 import io.corduroy.client.AdminConnection;
+import io.corduroy.client.engine.routing.ForeignSelector;
 import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminRequest;

@@ -136,7 +136,9 @@ class ChosenMessagesTest {
         must("message purge orders --selector AMQPriority>4");
 
         assertThat(refused.err()).contains("AMQSize", "no value");
-        assertThat(run("subscription create news large --shared --selector AMQSize>0").err()).contains("no value");
+        assertThat(run("subscription create news large --shared --selector AMQSize>0")
+                        .err())
+                .contains("no value");
         assertThat(must("message peek orders")).contains("usual").doesNotContain("urgent");
     }
 }

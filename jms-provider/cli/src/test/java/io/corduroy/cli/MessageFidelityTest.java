@@ -173,7 +173,7 @@ class MessageFidelityTest {
 
     @Test
     void controlCharactersAreEscaped() {
-        String name = "ctl\n\u001b";
+        String name = "ctl\n\u001bx";
         run("message", "send", name, "--text", "x", "--type", name, "--property", "p=" + name);
 
         for (CommandRun shown : List.of(

@@ -1,6 +1,5 @@
 package io.corduroy.server.admin;
 
-import io.corduroy.protocol.InvalidArgumentException;
 import io.corduroy.broker.access.AuditLog;
 import io.corduroy.broker.access.Permissions;
 import io.corduroy.broker.access.Right;
@@ -18,6 +17,7 @@ import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.Inspection;
+import io.corduroy.protocol.InvalidArgumentException;
 import io.corduroy.protocol.VerbSpec;
 import io.corduroy.server.health.Isolation;
 import io.corduroy.server.heap.Heap;
@@ -26,7 +26,6 @@ import io.corduroy.server.link.AdminEndpoint;
 import io.corduroy.server.link.LinkContext;
 import io.corduroy.server.login.UserDirectory;
 import io.corduroy.server.partition.ClientLogin;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -136,7 +135,10 @@ public final class AdminService implements AdminEndpoint {
             AdminAuthorizer.Caller caller, AdminRequest request, Completion<List<Map<String, String>>> completion) {
         admission.run(caller.user(), request, completion, admitted -> {
             try {
-                authorizeAndRun(caller, mayBeImported(caller, request) ? request : ForeignSelector.inCommand(request), admitted);
+                authorizeAndRun(
+                        caller,
+                        mayBeImported(caller, request) ? request : ForeignSelector.inCommand(request),
+                        admitted);
             } catch (InvalidArgumentException e) {
                 admitted.onFailed(Failure.refused(ErrorCode.INVALID_SELECTOR, String.valueOf(e.getMessage())));
             }
@@ -145,7 +147,8 @@ public final class AdminService implements AdminEndpoint {
 
     /** "definitions import" has to restore a stored selector as it is. The command checks one that the user has typed. */
     private static boolean mayBeImported(AdminAuthorizer.Caller caller, AdminRequest request) {
-        return (request.verb() == AdminVerb.SUBSCRIPTION_CREATE || request.verb() == AdminVerb.TOPIC_BIND) && !isOfOperator(caller);
+        return (request.verb() == AdminVerb.SUBSCRIPTION_CREATE || request.verb() == AdminVerb.TOPIC_BIND)
+                && !isOfOperator(caller);
     }
 
     private static boolean isOfOperator(AdminAuthorizer.Caller caller) {
