@@ -12,6 +12,12 @@ import org.jspecify.annotations.Nullable;
 @FunctionalInterface
 public interface MessageView {
     /**
+     * The JMSMessageID as Artemis' client shows it: always a UUID of version 1. A selector reads it where it compares
+     * JMSMessageID with such a UUID.
+     */
+    String CORE_MESSAGE_ID = "JMSCoreMessageID";
+
+    /**
      * Returns the value that the message has under this name.
      *
      * <p>Property values keep the type with which they were set: the conversions of the property getters do not apply

@@ -13,6 +13,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * Compiles a selector by recursive descent, one method for each level of precedence:
@@ -47,6 +48,12 @@ final class Parser {
     private static final Set<String> OTHER_HEADERS = Set.of("JMSDestination", "JMSRedelivered");
     private static final String HEADERS_IN_WORDS =
             "JMSDeliveryMode, JMSPriority, JMSMessageID, JMSTimestamp, JMSCorrelationID, JMSType, JMSExpiration, JMSReplyTo";
+
+    private static final Operand MESSAGE_ID = new Operand.Identifier("JMSMessageID");
+
+    /** See {@link MessageView#CORE_MESSAGE_ID}. */
+    private static final Pattern CORE_ID =
+            Pattern.compile("ID:[0-9a-f]{8}-[0-9a-f]{4}-1[0-9a-f]{3}-[89ab][0-9a-f]{3}-[0-9a-f]{12}");
 
     /** A floating-point remainder can take a step for each bit by which the exponents differ. */
     private static final int STEPS_PER_REMAINDER = 256;
@@ -277,10 +284,26 @@ final class Parser {
     private Condition comparison(Operand left, Relation relation, Operand right) {
         boolean converting = converts && Conversion.appliesTo(left) && Conversion.appliesTo(right);
         steps += converting ? Conversion.COST / Selector.COST_PER_STEP : 0;
-        Condition.Comparison comparison = new Condition.Comparison(left, relation, right, converting);
+        Condition.Comparison comparison =
+                new Condition.Comparison(comparedWith(left, right), relation, comparedWith(right, left), converting);
         return converting || (canBeLong(left) && canBeLong(right))
                 ? new Condition.Pair(comparison, slots++)
                 : comparison;
+    }
+
+    private Operand comparedWith(Operand operand, Operand other) {
+        return MESSAGE_ID.equals(operand)
+                        && other instanceof Operand.Constant literal
+                        && literal.constant() instanceof String text
+                        && CORE_ID.matcher(text).matches()
+                ? coreMessageId()
+                : operand;
+    }
+
+    private Operand coreMessageId() {
+        identifiers.add(MessageView.CORE_MESSAGE_ID);
+        passes++;
+        return new Operand.Identifier(MessageView.CORE_MESSAGE_ID);
     }
 
     private static boolean canBeLong(Operand operand) {
@@ -323,7 +346,11 @@ final class Parser {
         } while (accept(Kind.COMMA));
         expect(Kind.CLOSE, ", or ) after a string of IN");
         steps -= 2 * strings.size(); // the list is one look-up
-        return new Condition.In(identifier, new HashSet<>(strings)); // unlike Set.copyOf, fast despite collisions
+        Set<String> values = new HashSet<>(strings); // unlike Set.copyOf, fast despite collisions
+        Condition in = new Condition.In(identifier, values);
+        return MESSAGE_ID.equals(identifier) && strings.stream().anyMatch(CORE_ID.asMatchPredicate())
+                ? new Condition.Or(List.of(in, new Condition.In(coreMessageId(), values)))
+                : in;
     }
 
     private Condition like(Expression left, int column) throws SelectorException {

@@ -66,7 +66,8 @@ public enum Feature {
     HEADER_COPIES(8, "copying only a message's header for selectors"),
     AUDITED_CHECKPOINTS(8, "trusting that release 0.7.0 has not read a checkpoint"),
     RECORDED_FLAGS(9, "recording redelivery flags that have no count"),
-    LOG_HISTORY(9, "earlier epochs and the names of deleted destinations in a checkpoint");
+    LOG_HISTORY(9, "earlier epochs and the names of deleted destinations in a checkpoint"),
+    CORE_MESSAGE_IDS(9, "selecting by the message ID that Artemis' client shows");
 
     private final int since;
     private final String description;

@@ -12,6 +12,7 @@ import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.log.RecordBatch;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.MessageIdentity;
+import io.corduroy.protocol.message.CoreMessageId;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -32,6 +33,9 @@ final class MessageSearch {
     private final LogWork work;
     private final String id;
 
+    /** Whether Artemis' client may show the ID in place of another. The index does not know those. */
+    private final boolean isOfCore;
+
     /** Null for a sender's own ID. */
     final @Nullable MessageIdentity identity;
 
@@ -50,6 +54,7 @@ final class MessageSearch {
         this.identity = MessageIdentity.parse(id).orElse(null);
         this.work = work;
         this.id = id;
+        this.isOfCore = CoreMessageId.isOne(id);
     }
 
     /** @param beyondIndex whether to scan the unindexed part of the log if the index finds nothing */
@@ -58,7 +63,9 @@ final class MessageSearch {
         scan(
                 work.state.traceIndex().ofMessage(id),
                 () -> scan(
-                        beyondIndex && copies.isEmpty() ? List.of(unindexedFrom(0)) : List.of(),
+                        beyondIndex && copies.isEmpty()
+                                ? List.of(isOfCore ? new Span(0, endPosition - 1) : unindexedFrom(0))
+                                : List.of(),
                         () -> searchLanes(among, endPosition, then)));
     }
 
@@ -71,7 +78,10 @@ final class MessageSearch {
     private void followRelocations(List<Destination> among, long scannedPosition, Runnable then) {
         long endPosition = work.log.appliedPosition();
         int known = copies.size();
-        List<Span> since = work.state.traceIndex().ofMessage(id).stream()
+        List<Span> all = isOfCore && known > 0
+                ? List.of(new Span(0, endPosition - 1))
+                : work.state.traceIndex().ofMessage(id);
+        List<Span> since = all.stream()
                 .filter(span -> span.lastPosition() >= scannedPosition)
                 .map(span -> new Span(Math.max(span.firstPosition(), scannedPosition), span.lastPosition()))
                 .toList();
@@ -111,9 +121,7 @@ final class MessageSearch {
         }
         MessageRecord message = new MessageRecord();
         message.read(record.slice(), storedMs);
-        if (identity == null
-                ? id.equals(message.senderId().orElse(""))
-                : identity.equals(message.identity(work.state.logId()))) {
+        if (hasId(message)) {
             // Only the header is kept, so that the batch can be evicted.
             byte[] head = new byte[record.remaining() - message.message().remaining()];
             record.get(head);
@@ -122,6 +130,15 @@ final class MessageSearch {
             copies.add(new Copy(
                     batch.position(), index, type == RecordType.RELOCATED, batch.baseTimestampMs(), storedMs, found));
         }
+    }
+
+    private boolean hasId(MessageRecord message) {
+        long logId = work.state.logId();
+        if (isOfCore) {
+            return id.equals(CoreMessageId.textOf(
+                    message.senderId().orElseGet(() -> message.identity(logId).toString())));
+        }
+        return identity == null ? id.equals(message.senderId().orElse("")) : identity.equals(message.identity(logId));
     }
 
     private void findEntries(Runnable then) {

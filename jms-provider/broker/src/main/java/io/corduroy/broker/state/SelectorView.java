@@ -6,6 +6,7 @@ import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.broker.tuning.Tuning;
 import io.corduroy.protocol.DestinationText;
 import io.corduroy.protocol.Origin;
+import io.corduroy.protocol.message.CoreMessageId;
 import io.corduroy.protocol.message.EncodedMessage;
 import io.corduroy.protocol.message.MalformedMessageException;
 import io.corduroy.protocol.message.PropertySearch;
@@ -40,6 +41,7 @@ public final class SelectorView implements MessageView {
     private Origin origin = Origin.HERE;
     private boolean showsCorrelationBytes = true;
     private boolean showsForeignIds = true;
+    private boolean showsCoreIds = true;
 
     public SelectorView() {}
 
@@ -47,6 +49,7 @@ public final class SelectorView implements MessageView {
     SelectorView atLevel(int level) {
         showsCorrelationBytes = Feature.CORRELATION_BYTES.isAt(level);
         showsForeignIds = Feature.FOREIGN_IDS.isAt(level);
+        showsCoreIds = Feature.CORE_MESSAGE_IDS.isAt(level);
         return this;
     }
 
@@ -142,10 +145,8 @@ public final class SelectorView implements MessageView {
                 case "JMSPriority" -> record.priority();
                 case "JMSTimestamp" -> record.timestampMs();
                 case "JMSExpiration" -> record.expirationMs();
-                case "JMSMessageID" ->
-                    record.senderId()
-                            .filter(id -> showsForeignIds)
-                            .orElseGet(() -> record.identity(logId).toString());
+                case "JMSMessageID" -> idOf(record);
+                case CORE_MESSAGE_ID -> showsCoreIds ? CoreMessageId.textOf(idOf(record)) : idOf(record);
                 case "JMSCorrelationID" -> correlationId();
                 case "JMSReplyTo" ->
                     encoded.replyTo().map(DestinationText::format).orElse(null);
@@ -159,6 +160,12 @@ public final class SelectorView implements MessageView {
         } catch (MalformedMessageException e) {
             return null; // a malformed message has no values; its consumer gets the error
         }
+    }
+
+    private String idOf(MessageRecord record) {
+        return record.senderId()
+                .filter(id -> showsForeignIds)
+                .orElseGet(() -> record.identity(logId).toString());
     }
 
     /** The text that {@code getJMSCorrelationID} returns. */
