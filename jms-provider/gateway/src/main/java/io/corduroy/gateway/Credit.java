@@ -288,7 +288,9 @@ final class Credit {
                     keeps,
                     Printable.line(String.valueOf(why.getMessage())));
         }
-        if (held && !keeps) {
+        if (keeps) {
+            host.engine.reportTooLarge(receiver.id(), List.of(delivery.range()));
+        } else if (held) {
             host.engine.release(receiver.id(), true, List.of(delivery.range()), Completion.ignored());
         }
     }

@@ -116,7 +116,7 @@ public enum AdminColumn {
     TOPIC_ID("topic-id", "Number that changes when the topic is deleted and created again."),
     REASON(
             "reason",
-            "empty, paused, no-consumer, no-selector-matches, held, reserved, in-transaction, delayed, not-receiving, recovering or flowing."),
+            "empty, paused, no-consumer, no-selector-matches, held, too-large, reserved, in-transaction, delayed, not-receiving, recovering or flowing."),
     PARTITION_COUNT("partition-count", "Number of active log partitions."),
     HASH_MODULUS(
             "hash-modulus",

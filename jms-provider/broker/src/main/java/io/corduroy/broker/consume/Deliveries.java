@@ -318,6 +318,12 @@ public final class Deliveries {
         AttachedClient.LinkSide link = client.link;
         if (consumer != null && command.isReport()) {
             reserveReported(client, consumer, command.ranges());
+        } else if (consumer != null && command.isTooLarge()) {
+            RangeSlices.ofRequest(
+                    client.work,
+                    command.ranges(),
+                    consumer::nextHeld,
+                    slice -> consumer.onTooLarge(heldOf(consumer, slice)));
         } else if (consumer != null && command.isFlag()) {
             RangeSlices.ofRequest(client.work, command.ranges(), consumer::nextHeld, slice -> flag(consumer, slice));
         } else if (consumer != null) {

@@ -40,6 +40,8 @@ public final class Consumer implements Holder {
     private long[] skippedFrom = {};
     /** Revoked deliveries that the session still has; usually null. */
     private @Nullable LaneRangeSet former;
+    /** What its gateway has reported as too large for the client; usually null. */
+    private @Nullable LaneRangeSet tooLarge;
 
     private final List<Long> drains = new ArrayList<>(0);
     private @Nullable SubscriptionDelivery delivery;
@@ -497,6 +499,28 @@ public final class Consumer implements Holder {
     /** What it holds of a range, in order. */
     public List<LaneRange> heldWithin(LaneRange range) {
         return order.held.within(range);
+    }
+
+    /** Its gateway keeps these held messages from the client. */
+    public void onTooLarge(List<LaneRange> held) {
+        if (tooLarge == null || tooLarge.count() > heldCount()) { // some have left without being declined
+            tooLarge = new LaneRangeSet();
+        }
+        tooLarge.addAll(held);
+    }
+
+    void forgetTooLarge() {
+        tooLarge = null;
+    }
+
+    /** How many of those it still holds. */
+    long tooLargeCount() {
+        return tooLarge == null
+                ? 0
+                : tooLarge.toList().stream()
+                        .flatMap(range -> heldWithin(range).stream())
+                        .mapToLong(LaneRange::count)
+                        .sum();
     }
 
     // Former deliveries

@@ -145,21 +145,35 @@ public final class Diagnosis {
     }
 
     private void explainHeld() {
+        add(
+                "too-large",
+                delivery.consumers().all().stream()
+                        .mapToLong(Consumer::tooLargeCount)
+                        .sum(),
+                "Their size exceeds gateway.max-message-size, a sixteenth of the server's heap or the client's own limit."
+                        + " The server's log gives the size and the limit.");
         List<Consumer> holders = delivery.consumers().all().stream()
-                .filter(each -> each.heldCount() > 0)
+                .filter(each -> heldByClient(each) > 0)
                 .sorted(Comparator.comparingLong(each -> each.recalls.activeMs))
                 .toList();
         holders.stream()
                 .limit(MAX_NAMED)
                 .forEach(each -> add(
                         "held",
-                        each.heldCount(),
+                        heldByClient(each),
                         "Held by " + describe(each) + ", which has acknowledged nothing for " + each.heldMs(nowMs)
                                 + " ms."));
         add(
                 "held",
-                holders.stream().skip(MAX_NAMED).mapToLong(Consumer::heldCount).sum(),
+                holders.stream()
+                        .skip(MAX_NAMED)
+                        .mapToLong(Diagnosis::heldByClient)
+                        .sum(),
                 "Held by other consumers; see \"corduroy consumer list\".");
+    }
+
+    private static long heldByClient(Consumer consumer) {
+        return consumer.heldCount() - consumer.tooLargeCount();
     }
 
     private static String describe(Consumer consumer) {

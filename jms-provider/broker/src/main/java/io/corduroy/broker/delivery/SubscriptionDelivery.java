@@ -299,6 +299,7 @@ public final class SubscriptionDelivery
     /** A consumer's application has seen messages, and leaves them to any consumer. Earlier ones stay late for it. */
     public void onDeclined(Consumer consumer, List<LaneRange> declined) {
         consumer.order.onDeclined(declined);
+        consumer.forgetTooLarge();
     }
 
     /** A consumer returns messages that its application has not seen; they stay reserved for it. */

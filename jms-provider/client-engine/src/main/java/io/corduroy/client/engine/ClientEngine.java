@@ -424,7 +424,15 @@ public final class ClientEngine extends ConnectionEngine {
      */
     public void flag(int consumerId, List<LaneRange> ranges, Completion<Nothing> completion) {
         if (!life.failsAtOnce(completion) && !streams.acknowledges(consumerId, completion)) {
-            releases.flag(consumerId, ranges, completion);
+            releases.note(ClientFrame.Release::flag, consumerId, ranges, completion);
+        }
+    }
+
+    /** Tells {@code queue diagnose} that held messages are too large for a gateway's client. */
+    public void reportTooLarge(int consumerId, List<LaneRange> ranges) {
+        Completion<Nothing> ignored = Completion.ignored();
+        if (!life.failsAtOnce(ignored)) {
+            releases.note(ClientFrame.Release::tooLarge, consumerId, ranges, ignored);
         }
     }
 

@@ -64,7 +64,12 @@ record Releases(
         }
     }
 
-    void flag(int consumerId, List<LaneRange> ranges, Completion<Nothing> completion) {
+    /** Makes a frame that says something about messages, which the consumer goes on holding. */
+    interface Note {
+        ClientFrame.Release of(int partition, long requestId, int consumerId, List<LaneRange> ranges);
+    }
+
+    void note(Note note, int consumerId, List<LaneRange> ranges, Completion<Nothing> completion) {
         Map<Integer, List<LaneRange>> shares = ShareSequence.byShare(ranges);
         Countdown all = Countdown.awaitingAll(shares.size(), completion);
         shares.forEach((share, each) -> registry.share(consumerId, share)
@@ -72,7 +77,7 @@ record Releases(
                         consumer -> opener.submit(
                                 consumer.partition(),
                                 Repetition.REPEATED_UNLESS_EXPIRED,
-                                id -> ClientFrame.Release.flag(consumer.partition(), id, consumer.wireId(), each),
+                                id -> note.of(consumer.partition(), id, consumer.wireId(), each),
                                 all),
                         () -> all.onDone(Nothing.NOTHING)));
     }

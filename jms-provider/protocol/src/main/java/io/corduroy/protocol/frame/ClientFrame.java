@@ -1028,6 +1028,19 @@ public sealed interface ClientFrame extends Frame {
             return new Release(partition, requestId, REPORT, consumerId, false, ranges, true, true);
         }
 
+        /**
+         * Since version 9: a gateway's consumer holds these messages only because they are too large for its client. That lasts until
+         * it declines messages. An older broker gets a {@link #report}.
+         */
+        public static Release tooLarge(int partition, long requestId, int consumerId, List<LaneRange> ranges) {
+            return new Release(partition, requestId, REPORT, consumerId, false, ranges, false, true);
+        }
+
+        /** Whether this is a {@link #tooLarge}. */
+        public boolean isTooLarge() {
+            return sessionId == REPORT && !unsolicited && !seen && dead;
+        }
+
         /** Whether this is a {@link #report}. */
         public boolean isReport() {
             return sessionId == REPORT && unsolicited && !seen && !dead;
@@ -1040,13 +1053,19 @@ public sealed interface ClientFrame extends Frame {
 
         @Override
         public int sinceVersion() {
+            if (isTooLarge()) {
+                return ProtocolVersion.V9;
+            }
             return dead ? ProtocolVersion.V4 : unsolicited ? ProtocolVersion.V2 : ProtocolVersion.OLDEST;
         }
 
         @Override
         public Frame forVersion(int version) {
-            return version >= sinceVersion()
-                    ? this
+            if (version >= sinceVersion()) {
+                return this;
+            }
+            return isTooLarge()
+                    ? report(partition, requestId, consumerId, ranges).forVersion(version)
                     : new Release(partition, requestId, sessionId, consumerId, seen, ranges);
         }
 

@@ -22,6 +22,17 @@ class DeadReleaseFrameTest {
     }
 
     @Test
+    void aReportOfTooLargeMessagesKeepsItsFormatAndReleasesNothingOnAnOlderServer() throws Exception {
+        ClientFrame.Release tooLarge = ClientFrame.Release.tooLarge(1, 209, 30, List.of());
+        ByteBuffer encoded = BytesOutput.encode(FrameGoldenTest.receiverOf(tooLarge), tooLarge);
+        ByteBuffer golden = Golden.read("frame/Release-too-large", encoded);
+
+        assertThat(Golden.toHex(encoded)).isEqualTo(Golden.toHex(golden));
+        assertThat(FrameGoldenTest.receiverOf(tooLarge).decode(golden)).isEqualTo(tooLarge);
+        assertThat(FrameVersions.fit(tooLarge, 8)).isEqualTo(ClientFrame.Release.report(1, 209, 30, List.of()));
+    }
+
+    @Test
     void anOlderServerGetsASeenRelease() {
         assertThat(FrameVersions.fit(dead, 3)).isEqualTo(new ClientFrame.Release(1, 209, 9, 30, true, List.of()));
     }

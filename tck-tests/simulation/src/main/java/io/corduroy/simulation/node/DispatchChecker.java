@@ -177,7 +177,7 @@ public final class DispatchChecker {
         } else if (command instanceof ClientFrame.Receipt receipt) {
             LaneRange message = new LaneRange(receipt.lane(), receipt.sequence(), receipt.sequence());
             asked(owed(client, receipt.consumerId(), List.of(message)));
-        } else if (command instanceof ClientFrame.Release release) {
+        } else if (command instanceof ClientFrame.Release release && !release.isTooLarge()) {
             free(client, release.consumerId(), release.ranges());
         } else if (command instanceof ClientFrame.FetchPiece fetch) { // a failed fetch ends the delivery
             LaneRange message = new LaneRange(fetch.lane(), fetch.sequence(), fetch.sequence());
