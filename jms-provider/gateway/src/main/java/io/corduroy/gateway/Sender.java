@@ -7,6 +7,7 @@ import io.corduroy.client.engine.Route;
 import io.corduroy.client.send.SessionRoutes;
 import io.corduroy.protocol.DestinationName;
 import jakarta.jms.JMSException;
+import java.nio.ByteBuffer;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -90,6 +91,7 @@ public final class Sender {
         Envelope envelope;
         try {
             plain = message.inflate();
+            requireDeliverable(plain);
             envelope = Envelope.of(plain, host.welcome(), host.gateway.nowMs());
         } catch (JMSException e) {
             completion.onFailed(Failure.invalid(String.valueOf(e.getMessage())));
@@ -102,6 +104,19 @@ public final class Sender {
                     releaseIfDone();
                 }));
         return Optional.of(new Send(host, this, envelope, transaction, confirmation));
+    }
+
+    /** A delivery measures the body as it is stored, which can be larger than it was in the sender's frames. */
+    private void requireDeliverable(OutboundMessage message) throws JMSException {
+        long bytes = 0;
+        for (ByteBuffer part : message.fields.body()) {
+            bytes += part.remaining();
+        }
+        if (bytes > host.gateway.maxMessageBytes()) {
+            throw new JMSException("message not sent: its body has " + bytes
+                    + " bytes with text in UTF-8, and gateway.max-message-size and the heap allow "
+                    + host.gateway.maxMessageBytes());
+        }
     }
 
     /** Unconfirmed sends continue. */

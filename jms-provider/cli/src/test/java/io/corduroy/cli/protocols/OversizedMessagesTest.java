@@ -1,6 +1,7 @@
 package io.corduroy.cli.protocols;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.corduroy.client.AdminConnection;
 import io.corduroy.client.CorduroyConnectionFactory;
@@ -100,6 +101,39 @@ class OversizedMessagesTest {
             client.subscribe("/queue/" + name);
 
             assertLeftToOthers(1, 2 << 20, () -> client.receive().text());
+        }
+    }
+
+    /** A link's limit leaves room for headers, which a body must not use. */
+    @Test
+    void anAmqpBodyThatNoConsumerCouldGetIsRefused() {
+        try (JMSContext qpid =
+                new JmsConnectionFactory("amqp://" + broker.amqpAddress().orElseThrow()).createContext()) {
+            Queue queue = qpid.createQueue(name);
+
+            assertThatThrownBy(() -> qpid.createProducer().send(queue, new byte[(64 << 10) + 1]))
+                    .hasMessageContaining("gateway.max-message-size");
+
+            qpid.createProducer().send(queue, new byte[64 << 10]);
+            assertThat(qpid.createConsumer(queue).receiveBody(byte[].class, WAIT_MS))
+                    .hasSize(64 << 10);
+        }
+    }
+
+    @Test
+    void aDiagnosisNamesTheSizeAndNotTheConsumer() throws Exception {
+        ours.createProducer().send(ours.createQueue(name), "x".repeat(100_000));
+        try (StompClient client = new StompClient(portOf(broker.stompAddress())).connect("1.2");
+                AdminConnection admin =
+                        (AdminConnection) new CorduroyConnectionFactory(broker.url()).createConnection()) {
+            client.subscribe("/queue/" + name);
+
+            Await.until("the only finding is the size", WAIT_MS, () -> {
+                var rows = admin.administer(AdminVerb.QUEUE_DIAGNOSE, Map.of("name", name));
+                return rows.size() == 1
+                        && "too-large".equals(rows.get(0).get("reason"))
+                        && rows.get(0).getOrDefault("detail", "").contains("gateway.max-message-size");
+            });
         }
     }
 
