@@ -23,6 +23,7 @@ final class CoreClient {
     final ClientIds clientIds;
     final Addresses addresses;
     final Temporaries temporaries;
+    final Spool spool = new Spool();
     final Uploads uploads;
     final OpenWork openWork = new OpenWork(this);
     private final Map<Long, CoreSession> sessions = new HashMap<>();
@@ -38,7 +39,7 @@ final class CoreClient {
         this.clientIds = clientIds;
         addresses = new Addresses(this);
         temporaries = new Temporaries(this);
-        uploads = new Uploads(socket.gateway.maxMessageBytes());
+        uploads = new Uploads(socket, spool);
         lastNumber = socket.gateway.nowMs() * NUMBERS_PER_MS;
     }
 

@@ -45,8 +45,7 @@ final class Producer {
         this.session = session;
         client = session.client;
         maxBytes = client.socket.gateway.maxMessageBytes();
-        credit = new ProducerCredit(
-                session, address -> upload != null && !upload.mayGrow() && address.equals(addressOf(upload.head)));
+        credit = new ProducerCredit(session);
     }
 
     private Sender sender() {
@@ -156,7 +155,7 @@ final class Producer {
     /** A client abandons a message whose body it fails to read, and reports that to the application. */
     void beginLarge(WireMessage head) throws MalformedFrameException {
         endUpload();
-        upload = client.uploads.begin(head, () -> credit.grant(addressOf(head)));
+        upload = client.uploads.begin(head);
     }
 
     void continueLarge(Request.SendChunk chunk) {
@@ -165,11 +164,10 @@ final class Producer {
             outcomeOfChunk(chunk).onFailed(Failure.invalid("message not sent: the beginning of its body is missing"));
             return;
         }
-        current.add(chunk.bytes());
+        current.add(chunk.bytes(), chunk.last());
         if (chunk.last()) {
             upload = null;
             send(addressOf(current.head), chunk.awaited(), chunk.correlation(), current::end);
-            credit.grant(addressOf(current.head));
         } else if (chunk.awaited()) {
             outcomeOfChunk(chunk).onDone(Nothing.NOTHING);
         }
@@ -184,7 +182,6 @@ final class Producer {
         upload = null;
         if (abandoned != null) {
             abandoned.discard();
-            credit.grant(addressOf(abandoned.head));
         }
     }
 

@@ -8,7 +8,6 @@ import io.corduroy.protocol.ErrorCode;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -33,7 +32,6 @@ final class ProducerCredit {
     static final int MAX_FLAGGED_ADDRESSES = 16;
 
     private final CoreSession session;
-    private final Predicate<String> isUploadWaiting;
 
     /** The addresses whose credit is withheld, or that have rejected a send as full. */
     private final Map<String, Account> accounts = new HashMap<>(0);
@@ -65,9 +63,8 @@ final class ProducerCredit {
         Repeatable kept;
     }
 
-    ProducerCredit(CoreSession session, Predicate<String> isUploadWaiting) {
+    ProducerCredit(CoreSession session) {
         this.session = session;
-        this.isUploadWaiting = isUploadWaiting;
     }
 
     void request(Request.ProducerCredit request) {
@@ -153,7 +150,7 @@ final class ProducerCredit {
 
     void grant(String address) {
         Account account = accounts.get(address);
-        if (account == null || account.beyondLimit > 0 || account.checking || isUploadWaiting.test(address)) {
+        if (account == null || account.beyondLimit > 0 || account.checking) {
             return;
         }
         if (account.told && account.requestedBytes > 0) {

@@ -5,8 +5,11 @@ import io.corduroy.artemis.wire.WireMessage;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
 import io.corduroy.protocol.ErrorCode;
+import io.corduroy.server.partition.LoopTasks;
 import io.corduroy.transport.MalformedFrameException;
+import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -14,97 +17,162 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The large messages that a socket's sessions are sending. While they take much memory, only the oldest gets more credit, so
- * that it can finish.
+ * The large messages that a socket's sessions are sending. Credit cannot bound their memory: each session sends a chunk before it
+ * asks, and a client does not say that it has abandoned a message. So they move to the {@link Spool} when they take much memory, or
+ * pause.
  */
 final class Uploads {
+    /** Twice this is less than the time after which the gateway closes a socket that stalls with memory. */
+    private static final int PAUSE_MS = 1_000;
+
+    private final CoreSocket socket;
+    private final Spool spool;
     private final int maxMessageBytes;
     private final Set<Upload> open = new LinkedHashSet<>(0);
     private long totalBytes;
+    private boolean watches;
 
     /** One message. After a failure, its further chunks are discarded. */
     final class Upload {
         final WireMessage head;
-        private final Runnable onRoom;
-        private List<ByteBuffer> chunks = new ArrayList<>();
+        private final Spool.Part spooled = spool.newPart();
+
+        /** What follows the spooled bytes. */
+        private final ArrayDeque<ByteBuffer> chunks = new ArrayDeque<>(2);
+
         private int bodyBytes;
         private long chargedBytes;
+        private boolean hasGrown;
+        private boolean isWhole;
         private @Nullable Failure failure;
 
-        private Upload(WireMessage head, Runnable onRoom) {
+        private Upload(WireMessage head) {
             this.head = head;
-            this.onRoom = onRoom;
         }
 
         private void charge(long bytes) {
-            totalBytes += bytes - chargedBytes;
-            chargedBytes = bytes;
+            totalBytes += bytes;
+            chargedBytes += bytes;
         }
 
         /** Keeps the chunk, and with it its packet. */
-        void add(ByteBuffer chunk) {
-            long heapBytes = WireMessage.heapBytesOf(chunk);
+        void add(ByteBuffer chunk, boolean last) {
             if (failure != null) {
                 return;
             } else if (chunk.remaining() > maxMessageBytes - bodyBytes) {
-                failure = Failure.refused(ErrorCode.MESSAGE_TOO_LARGE, Messages.tooLarge(maxMessageBytes));
-            } else if (totalBytes + heapBytes > 2L * maxMessageBytes) {
-                failure = Failure.refused(
-                        ErrorCode.RESOURCE_EXHAUSTED,
-                        "message not sent: this connection sends too many large messages at once; do not set producerWindowSize to -1");
+                fail(Failure.refused(ErrorCode.MESSAGE_TOO_LARGE, Messages.tooLarge(maxMessageBytes)));
+                return;
             }
-            if (failure == null) {
-                chunks.add(chunk);
-                bodyBytes += chunk.remaining();
-                charge(chargedBytes + heapBytes);
-            } else {
-                takeChunks();
-                charge(head.heapBytes());
+            chunks.add(chunk);
+            bodyBytes += chunk.remaining();
+            charge(WireMessage.heapBytesOf(chunk));
+            hasGrown = true;
+            isWhole = last;
+            if (!last && totalBytes > maxMessageBytes / 4) {
+                spill();
+            }
+            watch();
+        }
+
+        /** Without a spool, the heap takes two of the largest messages. */
+        private void spill() {
+            try {
+                while (!chunks.isEmpty()) {
+                    spooled.append(chunks.element());
+                    charge(-WireMessage.heapBytesOf(chunks.remove()));
+                }
+            } catch (IOException e) {
+                socket.warn("a large message stays in the heap", String.valueOf(e.getMessage()));
+                if (totalBytes > 2L * maxMessageBytes) {
+                    fail(failureOf(e));
+                }
             }
         }
 
-        private List<ByteBuffer> takeChunks() {
-            List<ByteBuffer> taken = chunks;
-            chunks = new ArrayList<>(0);
-            return taken;
+        private void fail(Failure why) {
+            failure = why;
+            chunks.clear();
+            spooled.free();
+            charge(head.heapBytes() - chargedBytes);
         }
 
-        boolean mayGrow() {
-            return totalBytes <= maxMessageBytes / 4 || open.iterator().next() == this;
-        }
-
-        /** Yields the whole message. */
+        /** Yields the whole message. A spooled one first waits for memory, and the socket's further input with it. */
         void end(Completion<WireMessage> completion) {
-            discard();
-            if (failure == null) {
-                completion.onDone(head.withBody(takeChunks()));
-            } else {
+            if (failure != null) {
+                discard();
                 completion.onFailed(failure);
+            } else if (spooled.size() == 0) {
+                load(completion);
+            } else {
+                charge(spooled.size());
+                socket.whenUnfinishedFits(() -> load(completion));
             }
+        }
+
+        private void load(Completion<WireMessage> completion) {
+            List<ByteBuffer> parts = new ArrayList<>(chunks);
+            try {
+                if (spooled.size() > 0) {
+                    parts.add(0, spooled.read(0, spooled.size()));
+                }
+            } catch (IOException e) {
+                discard();
+                completion.onFailed(failureOf(e));
+                return;
+            }
+            discard();
+            completion.onDone(head.withBody(parts));
         }
 
         void discard() {
-            if (open.remove(this)) {
-                charge(0);
-                List.copyOf(open).forEach(each -> each.onRoom.run());
-            }
+            open.remove(this);
+            chunks.clear();
+            spooled.free();
+            charge(-chargedBytes);
         }
     }
 
-    Uploads(int maxMessageBytes) {
-        this.maxMessageBytes = maxMessageBytes;
+    Uploads(CoreSocket socket, Spool spool) {
+        this.socket = socket;
+        this.spool = spool;
+        maxMessageBytes = socket.gateway.maxMessageBytes();
     }
 
-    /** The action runs whenever another message has ended. */
-    Upload begin(WireMessage head, Runnable onRoom) throws MalformedFrameException {
+    Upload begin(WireMessage head) throws MalformedFrameException {
         int headBytes = head.heapBytes();
         if (!open.isEmpty() && totalBytes + headBytes > 3L * maxMessageBytes) {
             throw new MalformedFrameException("the unfinished large messages of this connection have too many bytes");
         }
-        Upload upload = new Upload(head, onRoom);
+        Upload upload = new Upload(head);
         open.add(upload);
         upload.charge(headBytes);
         return upload;
+    }
+
+    private void watch() {
+        if (!watches) {
+            watches = true;
+            LoopTasks.schedule(socket.link.loop(), PAUSE_MS, this::spillPaused);
+        }
+    }
+
+    private void spillPaused() {
+        watches = false;
+        for (Upload upload : open) {
+            if (upload.hasGrown) {
+                upload.hasGrown = false;
+                watch();
+            } else if (!upload.isWhole) {
+                upload.spill();
+            }
+        }
+        socket.countUnfinished();
+    }
+
+    private static Failure failureOf(IOException e) {
+        return Failure.refused(
+                ErrorCode.RESOURCE_EXHAUSTED,
+                "message not sent: the server cannot keep its body in a temporary file: " + e.getMessage());
     }
 
     long totalBytes() {
@@ -112,8 +180,6 @@ final class Uploads {
     }
 
     void clear() {
-        open.forEach(Upload::takeChunks);
-        open.clear();
-        totalBytes = 0;
+        List.copyOf(open).forEach(Upload::discard);
     }
 }

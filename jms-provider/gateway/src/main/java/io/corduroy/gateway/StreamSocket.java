@@ -201,13 +201,39 @@ public abstract class StreamSocket implements LinkHandler<ByteBuffer>, GatewayCo
         try {
             while (in.hasRemaining() && holds == 0 && !ended && link.loop().nowNs() - lastReadNs < TURN_NS) {
                 read(in);
-                charge(ended ? 0 : unfinishedBytes());
+                countUnfinished();
             }
         } catch (RuntimeException bug) {
             LOG.error("{} connection failed: peer={}", gateway.protocol, link.peer(), bug);
             onFailed(Failure.refused(ErrorCode.INTERNAL, "internal error; see the server's log"));
         }
         watchUpload();
+    }
+
+    /** Call when {@link #unfinishedBytes} has changed outside {@link #read}. */
+    public void countUnfinished() {
+        charge(ended ? 0 : unfinishedBytes());
+    }
+
+    /**
+     * For a send whose bytes count as unfinished before they enter the heap. Runs the action when the node has room for them, unless
+     * the socket ends. Further input waits for it.
+     */
+    public void whenUnfinishedFits(Runnable action) {
+        countUnfinished();
+        awaitUpload(holdingSend(Completion.<Nothing>ignored().precededBy(() -> {
+            action.run();
+            countUnfinished();
+        })));
+    }
+
+    private void awaitUpload(Completion<Nothing> completion) {
+        if (ended || upload.mayGrow()) {
+            // The next frame is read in a later turn, when this send counts.
+            LoopTasks.queue(link.loop(), () -> completion.onDone(Nothing.NOTHING));
+        } else {
+            LoopTasks.schedule(link.loop(), RETRY_MS, () -> awaitUpload(completion));
+        }
     }
 
     /** Clients that have not logged in have their own limit, so they cannot hold up uploads. */
