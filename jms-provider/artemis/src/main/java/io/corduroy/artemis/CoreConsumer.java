@@ -1,5 +1,6 @@
 package io.corduroy.artemis;
 
+import io.corduroy.artemis.message.Form;
 import io.corduroy.artemis.message.Messages;
 import io.corduroy.artemis.wire.Request;
 import io.corduroy.artemis.wire.Response;
@@ -16,6 +17,7 @@ import io.corduroy.gateway.Unsettled;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.server.partition.LoopTasks;
 import jakarta.jms.JMSException;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +40,9 @@ final class CoreConsumer implements Receiver.Listener {
     /** That window holds so few messages of this size that the consumer would wait for the broker each time it has read them. */
     private static final int AHEAD_FROM_BYTES = USUAL_WINDOW_BYTES / 4;
 
+    /** The rest of a body that has waited for credit moves to the spool after so long. */
+    private static final int SPILL_MS = 1_000;
+
     private final CoreSession session;
     private final CoreSocket socket;
     private final long id;
@@ -55,6 +60,9 @@ final class CoreConsumer implements Receiver.Listener {
 
     /** The first credit. */
     private int windowBytes;
+
+    /** Whether the client may be collecting acknowledgments that it can be asked to send one by one. */
+    private boolean mayBePrompted;
 
     private boolean needsAhead;
     private boolean keepsAhead;
@@ -76,6 +84,16 @@ final class CoreConsumer implements Receiver.Listener {
 
     void attach(Receiver opened) {
         receiver = opened;
+        // A program on the Core API may rely on one acknowledgment covering the earlier messages.
+        setMayBePrompted(session.client.isJms
+                && session.mode.commitsAcknowledgments()
+                && !session.mode.preAcknowledges()
+                && !browses);
+    }
+
+    private void setMayBePrompted(boolean may) {
+        mayBePrompted = may;
+        receiver().expectLateAcknowledgments(0, may);
     }
 
     Receiver receiver() {
@@ -102,6 +120,9 @@ final class CoreConsumer implements Receiver.Listener {
         unlimited |= bytes == -1;
         windowBytes = windowBytes == 0 ? bytes : windowBytes;
         creditBytes = bytes <= 0 ? 0 : creditBytes + bytes;
+        if (transfer != null && transfer.awaitsCredit) {
+            transfer.proceed();
+        }
         grantCredit();
     }
 
@@ -148,7 +169,9 @@ final class CoreConsumer implements Receiver.Listener {
 
     @Override
     public void onMessage(InboundMessage inbound, Unsettled handle) throws JMSException {
-        WireMessage message = Messages.toWire(inbound, session.client.nextNumber(), socket.gateway.maxMessageBytes());
+        Messages.Outgoing outgoing = Messages.toWire(
+                inbound, session.client.nextNumber(), socket.gateway.maxMessageBytes(), session.client.isJms);
+        WireMessage message = outgoing.message();
         int deliveryCount = browses ? 0 : inbound.delivery().deliveryCount();
         int chunkBytes = Math.max(MIN_CHUNK_BYTES, Math.min(MAX_CHUNK_BYTES, session.mode.minLargeBytes()));
         grantedCount--;
@@ -159,10 +182,12 @@ final class CoreConsumer implements Receiver.Listener {
         if (!browses) {
             held.put(message.number(), handle);
         }
+        promptIfCrowded();
         latestBytes = 0;
-        if (message.body().remaining() <= chunkBytes) {
+        if (outgoing.form() != Form.CHUNKS || message.body().remaining() <= chunkBytes) {
             write(new Response.Deliver(id, deliveryCount, message));
-            onSent(message, handle);
+            onSent(message.number(), handle);
+            onWhole(message.expirationMs());
         } else {
             message.properties().put(Messages.LARGE_SIZE, (long) message.body().remaining());
             write(new Response.DeliverLarge(id, deliveryCount, message));
@@ -172,54 +197,85 @@ final class CoreConsumer implements Receiver.Listener {
         grantCredit();
     }
 
+    /** With DUPS_OK_ACKNOWLEDGE, a client's batch can have more messages than the node has memory to track. */
+    private void promptIfCrowded() {
+        if (mayBePrompted && held.size() > socket.gateway.deliveryShare() / 2) {
+            setMayBePrompted(false);
+            write(new Response.Deliver(id, 0, Messages.prompt(queue)));
+        }
+    }
+
     private void write(Response packet) {
         int bytes = session.replies.write(packet);
         creditBytes -= bytes;
         latestBytes += bytes;
     }
 
-    private void onSent(WireMessage message, Unsettled handle) {
+    private void onSent(long number, Unsettled handle) {
         boolean consumes = session.mode.preAcknowledges() && !browses;
         handle.onSent(consumes);
         if (consumes) {
-            held.remove(message.number());
+            held.remove(number);
             socket.onConsumedByWriting();
         }
-        if (message.expirationMs() == 0) { // the client would go on waiting after an expired one
+    }
+
+    private void onWhole(long expirationMs) {
+        if (expirationMs == 0) { // the client would go on waiting after an expired one
             endForced();
         }
     }
 
     /**
-     * A large body on its way. Its chunks follow as the socket takes them, so that responses and pings can pass on a slow link.
-     * They do not wait for credit, or a consumer that is busy would keep the body in the server's memory.
+     * A large body on its way. Its chunks follow as the socket takes them, so that responses and pings can pass on a slow link. They
+     * may overdraw the credit by a window: messages that this one has overtaken in the client's buffer return none while it is read.
      */
     private final class Transfer {
-        private final WireMessage message;
+        private final long number;
+        private final long expirationMs;
         private final Unsettled handle;
-        private final ByteBuffer rest;
         private final int chunkBytes;
+        private final WaitingBody rest;
+        private boolean awaitsCredit;
+        private boolean hasWaited;
 
         Transfer(WireMessage message, Unsettled handle, int chunkBytes) {
-            this.message = message;
+            number = message.number();
+            expirationMs = message.expirationMs();
             this.handle = handle;
             this.chunkBytes = chunkBytes;
-            rest = message.body().slice();
-            socket.link.dispatchRoom().hold(rest.capacity());
+            rest = new WaitingBody(message.body(), socket.link.dispatchRoom(), session.client.spool);
+        }
+
+        private boolean hasCredit() {
+            return unlimited || creditBytes > -Math.max(windowBytes, USUAL_WINDOW_BYTES);
         }
 
         void proceed() {
-            do {
-                int bytes = Math.min(chunkBytes, rest.remaining());
-                write(new Response.DeliverChunk(id, rest.slice(rest.position(), bytes), bytes == rest.remaining()));
-                rest.position(rest.position() + bytes);
-            } while (rest.hasRemaining() && socket.link.isWritable());
+            try {
+                for (boolean room = true; room && rest.hasRemaining() && hasCredit(); room = socket.link.isWritable()) {
+                    ByteBuffer chunk = rest.take(chunkBytes);
+                    write(new Response.DeliverChunk(id, chunk, !rest.hasRemaining()));
+                }
+            } catch (IOException e) {
+                socket.onFailed(Failure.refused(
+                        ErrorCode.INTERNAL, "a body cannot be read from its temporary file: " + e.getMessage()));
+                return;
+            }
             socket.link.dispatchRoom().onDispatched();
-            if (rest.hasRemaining()) {
-                socket.link.whenWritten(() -> LoopTasks.queue(socket.link.loop(), this::resume));
-            } else {
+            awaitsCredit = !hasCredit();
+            if (!rest.hasRemaining()) {
                 stopTransfer();
-                onSent(message, handle);
+                if (!hasWaited) {
+                    onSent(number, handle);
+                }
+                onWhole(expirationMs);
+            } else if (!awaitsCredit) {
+                socket.link.whenWritten(() -> LoopTasks.queue(socket.link.loop(), this::resume));
+            } else if (!hasWaited) {
+                hasWaited = true;
+                onSent(number, handle); // the application may take it, and never read the rest
+                LoopTasks.schedule(socket.link.loop(), SPILL_MS, this::spill);
             }
         }
 
@@ -229,11 +285,21 @@ final class CoreConsumer implements Receiver.Listener {
                 grantCredit();
             }
         }
+
+        private void spill() {
+            try {
+                if (transfer == this) {
+                    rest.spill();
+                }
+            } catch (IOException e) {
+                socket.warn("a large message stays in the heap", String.valueOf(e.getMessage()));
+            }
+        }
     }
 
     void stopTransfer() {
         if (transfer != null) {
-            socket.link.dispatchRoom().hold(-transfer.rest.capacity());
+            transfer.rest.free();
             transfer = null;
         }
     }

@@ -38,7 +38,7 @@ abstract class CoreFixture {
 
     private final List<AutoCloseable> opened = new ArrayList<>();
     final EmbeddedBroker broker = start();
-    private final Gateway gateway = ObservedListener.newest();
+    final Gateway gateway = ObservedListener.newest();
     String name = "";
 
     private static EmbeddedBroker start() {

@@ -4,13 +4,31 @@ import io.corduroy.transport.MalformedFrameException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.zip.DataFormatException;
+import java.util.zip.Deflater;
 import java.util.zip.Inflater;
 
-/** Inflates a client's compressed body. Memory grows with the bytes produced, never with a declared length. */
+/** Deflates a body, and inflates a client's. Memory grows with the bytes produced, never with a declared length. */
 public final class Zlib {
     private static final int FIRST_BYTES = 4096;
 
     private Zlib() {}
+
+    /** Leaves the argument's position unchanged. */
+    public static ByteBuffer deflate(ByteBuffer plain) {
+        Deflater deflater = new Deflater(Deflater.BEST_SPEED);
+        try {
+            deflater.setInput(plain.duplicate());
+            deflater.finish();
+            GrowingBuffer out = new GrowingBuffer();
+            byte[] part = new byte[FIRST_BYTES];
+            while (!deflater.finished()) {
+                out.add(ByteBuffer.wrap(part, 0, deflater.deflate(part)));
+            }
+            return out.take();
+        } finally {
+            deflater.end();
+        }
+    }
 
     /** Stops after so many plain bytes, and leaves the argument's position unchanged. */
     public static ByteBuffer inflate(ByteBuffer deflated, int limitBytes) throws MalformedFrameException {

@@ -34,6 +34,9 @@ final class Bodies {
     /** A little less than the capacity that a writer reaches by doubling. */
     private static final int STREAM_PART_BYTES = 60 << 10;
 
+    /** Room for the lengths and types in a body of a few long texts. */
+    private static final int HEADS_BYTES = 64 << 10;
+
     private Bodies() {}
 
     static void toGateway(WireMessage message, MessageFields fields, Extras extras) throws JMSException {
@@ -116,9 +119,13 @@ final class Bodies {
         };
     }
 
-    /** Core's form can be several times as large as the stored one, so it has the same limit. */
-    static ByteBuffer toWire(InboundMessage message, int maxBytes) throws OversizedException {
+    /**
+     * The gateway has measured the stored body. Core's form of a text is at most twice as large. That of very many small values can
+     * be larger still, and is cut off there to protect the heap.
+     */
+    static ByteBuffer toWire(InboundMessage message, int maxStoredBytes) throws OversizedException {
         ByteBuffer body = message.body();
+        long maxBytes = 2L * maxStoredBytes + HEADS_BYTES;
         return switch (message.head().bodyType()) {
             case NONE, BYTES -> body;
             case OBJECT ->
@@ -127,42 +134,41 @@ final class Bodies {
                                 .writeSized(body)
                                 .toBuffer()
                         : body;
-            case TEXT -> writeText(message.head().hasNullText() ? null : TextEncoding.decode(body), maxBytes);
+            case TEXT -> writeText(message.head().hasNullText() ? null : TextEncoding.decode(body));
             case MAP -> writeMap(new ValueReader(body), maxBytes);
             case STREAM -> writeStream(new ValueReader(body), maxBytes);
         };
     }
 
-    private static ByteBuffer writeText(@Nullable String text, int maxBytes) throws OversizedException {
-        return new WireOutput(checked(text == null ? 1 : 1 + Integer.BYTES + 2L * text.length(), maxBytes))
+    private static ByteBuffer writeText(@Nullable String text) {
+        return new WireOutput(text == null ? 1 : 1 + Integer.BYTES + 2 * text.length())
                 .writeNullableText(text)
                 .toBuffer();
     }
 
-    private static ByteBuffer writeMap(ValueReader in, int maxBytes) throws OversizedException {
+    private static ByteBuffer writeMap(ValueReader in, long maxBytes) throws OversizedException {
         WireOutput out = new WireOutput(0);
         int count = 0;
         for (Values.beginMap(out, 0); in.hasNext(); count++) {
             Values.writeEntry(out, in.nextName(), in.nextValue());
-            checked(out.size(), maxBytes);
+            check(out.size(), maxBytes);
         }
         return out.toBuffer().putInt(1, count);
     }
 
-    private static ByteBuffer writeStream(ValueReader in, int maxBytes) throws OversizedException {
+    private static ByteBuffer writeStream(ValueReader in, long maxBytes) throws OversizedException {
         WireOutput out = new WireOutput(0);
         while (in.hasNext()) {
             Values.write(out, in.nextValue(), true);
-            checked(out.size(), maxBytes);
+            check(out.size(), maxBytes);
         }
         return out.toBuffer();
     }
 
-    private static int checked(long bytes, int maxBytes) throws OversizedException {
+    private static void check(long bytes, long maxBytes) throws OversizedException {
         if (bytes > maxBytes) {
-            throw new OversizedException("with two bytes for each character, its body has at least " + bytes
-                    + " bytes, and gateway.max-message-size and the heap allow " + maxBytes);
+            throw new OversizedException("in Core's encoding its body has at least " + bytes
+                    + " bytes, which is over twice what gateway.max-message-size and the heap allow");
         }
-        return (int) bytes;
     }
 }

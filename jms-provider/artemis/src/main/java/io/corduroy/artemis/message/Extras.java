@@ -18,11 +18,19 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  * t       the timestamp, if the broker stores another
  * y       the type, if the body does not have that type's form and is stored as bytes
- * pNAME   a property whose value is a char or a byte array
+ * f       the {@link Form} in which the body was sent, unless its size implies that
+ * r       present if it was sent without a routing type
+ * i       present if it was sent without an ID
+ * pNAME   a property whose value is a char or a byte array, or a reply address without a scheme
  * </pre>
  */
 record Extras(Map<String, @Nullable Object> values) {
     private static final byte CORE = 3;
+    private static final byte AMQP = 2;
+    private static final int OWN_KEYS = 5;
+    private static final String FORM = "f";
+    private static final String UNROUTED = "r";
+    private static final String NO_ID = "i";
     private static final String TIMESTAMP = "t";
     private static final String TYPE = "y";
     private static final String PROPERTY = "p";
@@ -31,18 +39,20 @@ record Extras(Map<String, @Nullable Object> values) {
         this(new LinkedHashMap<>(0));
     }
 
-    private static boolean areIn(ForeignHeader header) {
-        return header.data().hasRemaining() && header.data().get(header.data().position()) == CORE;
+    private static boolean isOf(byte protocol, ForeignHeader header) {
+        return header.data().hasRemaining() && header.data().get(header.data().position()) == protocol;
     }
 
-    /** Empty for a message of another protocol. */
+    /** Those of another protocol's message have at most a form. */
     static Extras of(@Nullable ForeignHeader header) throws MalformedFrameException {
-        if (header == null || !areIn(header) || header.data().remaining() == 1) {
+        if (header != null && isOf(AMQP, header)) {
+            return new Extras(Map.of(FORM, Form.WHOLE.code));
+        } else if (header == null || !isOf(CORE, header) || header.data().remaining() == 1) {
             return new Extras();
         }
         WireInput in = new WireInput(header.data());
         in.slice(1);
-        return new Extras(Values.readMap(in, WireMessage.MAX_PROPERTIES + 2));
+        return new Extras(Values.readMap(in, WireMessage.MAX_PROPERTIES + OWN_KEYS));
     }
 
     ByteBuffer encode() {
@@ -67,6 +77,32 @@ record Extras(Map<String, @Nullable Object> values) {
 
     byte typeOr(byte ofBody) {
         return values.get(TYPE) instanceof Byte sent ? sent : ofBody;
+    }
+
+    void keepForm(Form form, int bodyBytes) {
+        if (form != Form.ofSize(bodyBytes)) {
+            values.put(FORM, form.code);
+        }
+    }
+
+    Form formOf(int bodyBytes) {
+        return values.get(FORM) instanceof Byte code ? Form.of(code) : Form.ofSize(bodyBytes);
+    }
+
+    void keepUnrouted() {
+        values.put(UNROUTED, null);
+    }
+
+    boolean isUnrouted() {
+        return values.containsKey(UNROUTED);
+    }
+
+    void keepWithoutId() {
+        values.put(NO_ID, null);
+    }
+
+    boolean isWithoutId() {
+        return values.containsKey(NO_ID);
     }
 
     void keepProperty(String name, Object value) {

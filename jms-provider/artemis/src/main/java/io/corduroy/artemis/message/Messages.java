@@ -7,6 +7,7 @@ import io.corduroy.gateway.InboundMessage;
 import io.corduroy.gateway.OutboundMessage;
 import io.corduroy.gateway.Zlib;
 import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.message.CoreMessageId;
 import io.corduroy.protocol.message.DuplicateDetection;
 import io.corduroy.protocol.message.EncodedMessage;
 import io.corduroy.protocol.message.ForeignHeader;
@@ -15,14 +16,12 @@ import io.corduroy.transport.MalformedFrameException;
 import jakarta.jms.JMSException;
 import jakarta.jms.MessageFormatException;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Converts messages between Core and the gateway. The result may share the bytes of the argument. */
@@ -47,7 +46,8 @@ public final class Messages {
     /** A client takes a message with this property for the end of a forced delivery, and would never acknowledge it. */
     private static final String MARKER = "_hornetq.forced.delivery.seq";
 
-    private static final Pattern ID = Pattern.compile("ID:[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
+    /** A message for a client, and how its body is to travel. */
+    public record Outgoing(WireMessage message, Form form) {}
 
     private Messages() {}
 
@@ -78,6 +78,12 @@ public final class Messages {
         if (out.timestampMs == 0 || (out.expirationMs > 0 && out.expirationMs <= out.timestampMs)) {
             extras.keepTimestamp(message.timestampMs());
         }
+        if (routingOf(message) == Routing.UNSTATED) {
+            extras.keepUnrouted();
+        }
+        if (message.id() == null) {
+            extras.keepWithoutId();
+        }
         try {
             WireMessage plain = isCompressed(message)
                     ? message.withBody(List.of(Zlib.inflate(message.body(), maxBytes + 1)))
@@ -86,6 +92,7 @@ public final class Messages {
                 throw new JMSException(tooLarge(maxBytes));
             }
             Bodies.toGateway(plain, out.fields, extras);
+            extras.keepForm(formOf(message), plain.bodyBytes());
             message.properties().forEach((name, value) -> copy(name, value, out, extras));
         } catch (MalformedFrameException | IllegalArgumentException e) {
             throw new MessageFormatException("message not sent: " + e.getMessage());
@@ -93,6 +100,10 @@ public final class Messages {
         out.fields.opaque(
                 new ForeignHeader(message.id() == null ? "" : "ID:" + message.id(), false, extras.encode()).encode());
         return out;
+    }
+
+    private static Form formOf(WireMessage sent) {
+        return sent.bodyParts().size() > 1 ? Form.CHUNKS : isCompressed(sent) ? Form.DEFLATED : Form.WHOLE;
     }
 
     /** The refusal of a body beyond the limit. */
@@ -104,8 +115,7 @@ public final class Messages {
     private static void copy(String name, @Nullable Object value, OutboundMessage out, Extras extras) {
         switch (name) {
             case ROUTING, COMPRESSED, LARGE_SIZE -> {} // they describe this send
-            case REPLY_TO ->
-                Optional.ofNullable(value).ifPresent(to -> out.fields.replyTo(CoreNames.ofReply(textOf(to))));
+            case REPLY_TO -> Optional.ofNullable(value).ifPresent(to -> copyReplyAddress(textOf(to), out, extras));
             case TYPE -> Optional.ofNullable(value).ifPresent(type -> out.fields.type(textOf(type)));
             case GROUP_ID, "JMSXGroupID" -> Optional.ofNullable(value).ifPresent(id -> out.fields.groupId(textOf(id)));
             case GROUP_SEQUENCE, "JMSXGroupSeq" ->
@@ -133,6 +143,14 @@ public final class Messages {
         }
     }
 
+    private static void copyReplyAddress(String address, OutboundMessage out, Extras extras) {
+        DestinationName destination = CoreNames.ofReply(address);
+        out.fields.replyTo(destination);
+        if (!CoreNames.replyOf(destination).equals(address)) {
+            extras.keepProperty(REPLY_TO, address);
+        }
+    }
+
     private static String textOf(Object value) {
         return value instanceof byte[] bytes ? HexFormat.of().formatHex(bytes) : value.toString();
     }
@@ -140,41 +158,43 @@ public final class Messages {
     /**
      * Converts a delivery.
      *
+     * @param ofJms whether the consumer is a JMS application
      * @throws JMSException if the stored message is malformed, or too large in Core's form
      */
-    public static WireMessage toWire(InboundMessage message, long number, int maxBytes) throws JMSException {
+    public static Outgoing toWire(InboundMessage message, long number, int maxBytes, boolean ofJms)
+            throws JMSException {
         Delivery delivery = message.delivery();
         try {
-            ForeignHeader header = ForeignHeader.of(message.head()).orElse(null);
-            Extras extras = Extras.of(header);
-            return new WireMessage(
+            Extras extras = Extras.of(ForeignHeader.of(message.head()).orElse(null));
+            ByteBuffer body = Bodies.toWire(message, maxBytes);
+            Form form = extras.formOf(body.remaining());
+            Map<String, @Nullable Object> properties = propertiesOf(message, extras, ofJms);
+            if (form == Form.DEFLATED) {
+                properties.put(COMPRESSED, true);
+                properties.put(LARGE_SIZE, (long) body.remaining());
+            }
+            WireMessage converted = new WireMessage(
                     number,
                     CoreNames.addressOf(message.destination()),
-                    idOf(message, header),
+                    extras.isWithoutId() ? null : CoreMessageId.of(message.messageId()),
                     extras.typeOr(Bodies.typeOf(message.head().bodyType())),
                     delivery.sentPersistent(),
                     message.expirationMs(),
                     extras.timestampOr(delivery.timestampMs()),
                     delivery.sentPriority(),
-                    propertiesOf(message, extras),
-                    Bodies.toWire(message, maxBytes));
+                    properties,
+                    form == Form.DEFLATED ? Zlib.deflate(body) : body);
+            return new Outgoing(converted, form);
         } catch (MalformedFrameException e) {
             throw new MessageFormatException(
                     "message " + message.identity() + " cannot be delivered over Core: " + e.getMessage());
         }
     }
 
-    /** Core's ID has 16 bytes, so that of another protocol, or the broker's own, is replaced by its digest. */
-    private static UUID idOf(InboundMessage message, @Nullable ForeignHeader header) {
-        String sent = header == null ? "" : header.messageId();
-        return ID.matcher(sent).matches()
-                ? UUID.fromString(sent.substring("ID:".length()))
-                : UUID.nameUUIDFromBytes(message.messageId().getBytes(StandardCharsets.UTF_8));
-    }
-
-    private static Map<String, @Nullable Object> propertiesOf(InboundMessage message, Extras extras) {
+    private static Map<String, @Nullable Object> propertiesOf(InboundMessage message, Extras extras, boolean ofJms) {
         EncodedMessage head = message.head();
         Map<String, @Nullable Object> properties = message.properties();
+        head.replyTo().ifPresent(to -> properties.put(REPLY_TO, CoreNames.replyOf(to)));
         extras.addPropertiesTo(properties);
         // Another protocol's sender must not give the client instructions, or pose as a user.
         properties.remove(MARKER);
@@ -183,10 +203,13 @@ public final class Messages {
         if (properties.remove(SenderProperties.USER_ID) instanceof String user) {
             properties.put(USER, user);
         }
-        properties.put(ROUTING, (message.destination().kind().isQueue() ? Routing.ANYCAST : Routing.MULTICAST).code());
-        head.correlationIdBytes().ifPresent(id -> properties.put(CORRELATION_ID, id));
+        // A routing type confines a forwarded message to one kind. JMS sets it with each send, and needs it for
+        // JMSDestination.
+        if (!extras.isUnrouted() && (ofJms || !message.origin().isElsewhere())) {
+            properties.put(ROUTING, routingTo(message.destination()));
+        }
         head.correlationId().ifPresent(id -> properties.put(CORRELATION_ID, id));
-        head.replyTo().ifPresent(to -> properties.put(REPLY_TO, CoreNames.replyOf(to)));
+        head.correlationIdBytes().ifPresent(id -> properties.put(CORRELATION_ID, id)); // AMQP's is stored as both
         head.type().ifPresent(type -> properties.put(TYPE, type));
         head.groupId().ifPresent(id -> properties.put(GROUP_ID, id));
         head.groupSeq().ifPresent(sequence -> properties.put(GROUP_SEQUENCE, sequence));
@@ -200,8 +223,27 @@ public final class Messages {
             if (from.kind().isQueue()) {
                 properties.put("_AMQ_ORIG_QUEUE", from.name());
             }
+            if (!extras.isUnrouted()) {
+                properties.put("_AMQ_ORIG_ROUTING_TYPE", routingTo(from));
+            }
+        }
+        if (message.origin().isElsewhere()) {
+            UUID id = CoreMessageId.of(message.identity().toString());
+            properties.put("_AMQ_ORIG_MESSAGE_ID", id.getLeastSignificantBits() & Long.MAX_VALUE);
         }
         return properties;
+    }
+
+    private static byte routingTo(DestinationName destination) {
+        return (destination.kind().isQueue() ? Routing.ANYCAST : Routing.MULTICAST).code();
+    }
+
+    /**
+     * Makes the client acknowledge each message at once from now on, as any message with another priority than 4 does. It has
+     * expired, so no application sees it.
+     */
+    public static WireMessage prompt(String queue) {
+        return new WireMessage(0, queue, null, (byte) 0, false, 1, 0, 9, new HashMap<>(0), ByteBuffer.allocate(0));
     }
 
     /** What ends a forced delivery. Its priority keeps it behind the messages in the client's buffer. */

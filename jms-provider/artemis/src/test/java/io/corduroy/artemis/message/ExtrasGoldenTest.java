@@ -11,6 +11,7 @@ import jakarta.jms.JMSException;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -53,10 +54,38 @@ class ExtrasGoldenTest {
         assertThat(properties).hasSize(2).containsEntry("c", 'é').containsEntry("b", new byte[] {1, 2});
     }
 
+    @Test
+    void writesAndReadsWhatTheSenderHasLeftOutAndTheForm() throws Exception {
+        ByteBuffer golden = hex("""
+                03 01 00000004
+                00000002 7200 00    # no routing type
+                00000002 6900 00    # no ID
+                00000002 6600 03 01 # in chunks
+                00000016 70004a004d0053005200650070006c00790054006f00 0a 00000002 7200 # the reply address "r"
+                """);
+        List<ByteBuffer> chunks = List.of(ByteBuffer.allocate(1), ByteBuffer.allocate(1));
+        Map<String, @Nullable Object> properties = new LinkedHashMap<>();
+
+        ForeignHeader header =
+                stored(new WireMessage(0, "q", null, (byte) 4, true, 0, 1, 4, Map.of("JMSReplyTo", "r"), chunks));
+        Extras extras = Extras.of(new ForeignHeader("", false, golden));
+        extras.addPropertiesTo(properties);
+
+        assertThat(header.data()).isEqualTo(golden);
+        assertThat(extras.isUnrouted() && extras.isWithoutId()).isTrue();
+        assertThat(extras.formOf(2)).isEqualTo(Form.CHUNKS);
+        assertThat(properties).hasSize(1).containsEntry("JMSReplyTo", "r");
+    }
+
     private static ForeignHeader stored(int type, long timestampMs, Map<String, @Nullable Object> properties)
             throws JMSException {
-        WireMessage message = new WireMessage(
-                0, "q", new UUID(1, 2), (byte) type, true, 0, timestampMs, 4, properties, ByteBuffer.allocate(1));
+        Map<String, @Nullable Object> routed = new LinkedHashMap<>(properties);
+        routed.put("_AMQ_ROUTING_TYPE", (byte) 1);
+        return stored(new WireMessage(
+                0, "q", new UUID(1, 2), (byte) type, true, 0, timestampMs, 4, routed, ByteBuffer.allocate(1)));
+    }
+
+    private static ForeignHeader stored(WireMessage message) throws JMSException {
         DestinationName queue = new DestinationName(DestinationName.Kind.QUEUE, "q");
         return ForeignHeader.of(EncodedMessage.of(MessageEncoder.encode(Messages.toGateway(message, queue, 99).fields)))
                 .orElseThrow();

@@ -8,6 +8,8 @@ import io.corduroy.harness.AmqpClient.Delivery;
 import io.corduroy.harness.Await;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.server.EmbeddedBroker;
+import jakarta.jms.BytesMessage;
+import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.TextMessage;
@@ -21,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.apache.activemq.ActiveMQConnectionFactory;
@@ -184,15 +187,44 @@ class MixedProtocolsTest {
     }
 
     @Test
+    void artemisClientGetsTheBodyOfAnAmqpMessageWholeAndItsCorrelationIdAsBytes() throws Exception {
+        byte[] id = {-1, 0, 1};
+        byte[] body = new byte[3 << 20];
+        new Random(1).nextBytes(body);
+        try (JMSContext qpid =
+                new JmsConnectionFactory("amqp://" + broker.amqpAddress().orElseThrow()).createContext()) {
+            BytesMessage sent = qpid.createBytesMessage();
+            sent.writeBytes(body);
+            sent.setJMSCorrelationIDAsBytes(id);
+            qpid.createProducer().send(qpid.createQueue("whole"), sent);
+        }
+
+        Message received;
+        try (var factory = new ActiveMQJMSConnectionFactory(
+                        "tcp://" + broker.artemisAddress().orElseThrow());
+                JMSContext core = factory.createContext()) {
+            received = core.createConsumer(core.createQueue("whole")).receive(20_000);
+        }
+
+        assertThat(received.getJMSCorrelationIDAsBytes()).isEqualTo(id);
+        assertThat(received.getBody(byte[].class)).isEqualTo(body);
+    }
+
+    @Test
     void aBinaryCorrelationIdCanBeReadAsBytesAndCopiedAsText() throws Exception {
         byte[] id = {-1, 0, 1};
         Properties request = new Properties().setCorrelationId(new Binary(id)).setReplyTo("binary.replies");
 
         amqp.send(request.setTo("topic://" + Endpoint.STREAM), new AmqpValue<>("ping"));
         for (var client : clients.entrySet()) {
-            assertThat(client.getValue().next())
-                    .as(client.getKey())
-                    .containsValue(client.getValue() == amqp ? new Binary(id).toString() : "ID:AMQP_BINARY:FF0001");
+            Map<String, String> fields = client.getValue().next();
+            if (client.getKey().equals("Core")) { // it has either bytes or a text
+                assertThat(fields).doesNotContainKey("JMSCorrelationID");
+            } else {
+                assertThat(fields)
+                        .as(client.getKey())
+                        .containsValue(client.getValue() == amqp ? new Binary(id).toString() : "ID:AMQP_BINARY:FF0001");
+            }
         }
         amqp.send(request.setTo("binary"), new AmqpValue<>("ping"));
         amqp.send(request, new AmqpValue<>("ping"));
