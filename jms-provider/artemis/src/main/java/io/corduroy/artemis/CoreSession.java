@@ -49,7 +49,7 @@ final class CoreSession {
         } else if (request instanceof Request.ConsumerCredit credit) {
             consumers.find(credit.consumer()).ifPresent(consumer -> consumer.onCredit(credit.bytes()));
         } else if (request instanceof Request.ProducerCredit credit) {
-            producer.credit.request(credit);
+            producer.requestCredit(credit);
         } else if (request instanceof Request.Commit commit) {
             transactions.commit(commit);
         } else if (request instanceof Request.ForceDelivery force) {

@@ -152,6 +152,14 @@ final class Producer {
 
     // Large messages
 
+    void requestCredit(Request.ProducerCredit request) {
+        if (upload == null) {
+            credit.request(request);
+        } else {
+            upload.inTurn(() -> credit.request(request));
+        }
+    }
+
     /** A client abandons a message whose body it fails to read, and reports that to the application. */
     void beginLarge(WireMessage head) throws MalformedFrameException {
         endUpload();

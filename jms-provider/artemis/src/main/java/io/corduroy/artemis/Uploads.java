@@ -25,12 +25,16 @@ final class Uploads {
     /** Twice this is less than the time after which the gateway closes a socket that stalls with memory. */
     private static final int PAUSE_MS = 1_000;
 
+    private static final int TURN_MS = 20;
+
+    private final UploadTurns turns = new UploadTurns();
     private final CoreSocket socket;
     private final Spool spool;
     private final int maxMessageBytes;
     private final Set<Upload> open = new LinkedHashSet<>(0);
     private long totalBytes;
     private boolean watches;
+    private boolean watchesTurns;
 
     /** One message. After a failure, its further chunks are discarded. */
     final class Upload {
@@ -55,8 +59,15 @@ final class Uploads {
             chargedBytes += bytes;
         }
 
+        /** Runs its session's request for credit in its turn. */
+        void inTurn(Runnable request) {
+            turns.request(this, request);
+            watchTurns();
+        }
+
         /** Keeps the chunk, and with it its packet. */
         void add(ByteBuffer chunk, boolean last) {
+            turns.endTurn(this);
             if (failure != null) {
                 return;
             } else if (chunk.remaining() > maxMessageBytes - bodyBytes) {
@@ -126,6 +137,7 @@ final class Uploads {
 
         void discard() {
             open.remove(this);
+            turns.remove(this);
             chunks.clear();
             spooled.free();
             charge(-chargedBytes);
@@ -149,6 +161,20 @@ final class Uploads {
         return upload;
     }
 
+    private void watchTurns() {
+        if (!watchesTurns && turns.hasWaiting()) {
+            watchesTurns = true;
+            watch();
+            LoopTasks.schedule(socket.link.loop(), TURN_MS, () -> {
+                watchesTurns = false;
+                if (!socket.hasUnread() && socket.unfinishedBytes() == totalBytes) {
+                    turns.onIdle();
+                }
+                watchTurns();
+            });
+        }
+    }
+
     private void watch() {
         if (!watches) {
             watches = true;
@@ -158,12 +184,13 @@ final class Uploads {
 
     private void spillPaused() {
         watches = false;
-        for (Upload upload : open) {
+        for (Upload upload : List.copyOf(open)) {
             if (upload.hasGrown) {
                 upload.hasGrown = false;
                 watch();
             } else if (!upload.isWhole) {
                 upload.spill();
+                turns.endTurn(upload);
             }
         }
         socket.countUnfinished();
@@ -180,6 +207,7 @@ final class Uploads {
     }
 
     void clear() {
+        turns.clear();
         List.copyOf(open).forEach(Upload::discard);
     }
 }

@@ -158,6 +158,11 @@ public abstract class StreamSocket implements LinkHandler<ByteBuffer>, GatewayCo
     @Override
     public void onOpen(Link<ByteBuffer> opened) {}
 
+    /** Whether input has arrived that waits to be read. */
+    public boolean hasUnread() {
+        return !unread.isEmpty();
+    }
+
     /** How often input has arrived. A lookup is recent enough for every frame that arrived before it began. */
     public long readCount() {
         return readCount;
