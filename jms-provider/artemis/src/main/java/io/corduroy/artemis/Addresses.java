@@ -17,6 +17,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the destinations of an address, and remembers those that exist: a JMS client asks before every send. */
@@ -165,6 +166,18 @@ final class Addresses {
                 new Found(existing.contains(queue) ? queue : null, existing.contains(topic) ? topic : null))));
     }
 
+    /** The destinations that a send to an address may go to, whatever its routing type. */
+    void findTargets(String address, Completion<List<DestinationName>> completion) {
+        find(address, completion.after(found -> {
+            boolean isInterpreted = !found.exists() && SYNTAX.matcher(address).find();
+            completion.onDone(
+                    isInterpreted
+                            ? List.of(CoreNames.of(Kind.QUEUE, address), CoreNames.of(Kind.TOPIC, address))
+                            : Stream.concat(Stream.ofNullable(found.queue), Stream.ofNullable(found.topic))
+                                    .toList());
+        }));
+    }
+
     /** The topic of an address, which the client has asked for before. */
     DestinationName topicOf(String address) {
         return cached(address).map(found -> found.topic).orElseGet(() -> CoreNames.of(Kind.TOPIC, address));
@@ -176,11 +189,14 @@ final class Addresses {
      */
     void resolveForSend(String address, Routing routing, Completion<DestinationName> completion) {
         DestinationName plain = CoreNames.of(routing == Routing.MULTICAST ? Kind.TOPIC : Kind.QUEUE, address);
+        Found earlier = known.get(address);
         if (routing != Routing.UNSTATED && !CoreNames.mayBeTemporary(address)) {
+            if (earlier != null && earlier.targetOf(routing) == null) { // the send creates it
+                forget(address);
+            }
             completion.onDone(plain);
             return;
         }
-        Found earlier = known.get(address);
         if (earlier != null && (routing == Routing.UNSTATED || earlier.isTemporary())) {
             forgetIfOlder(address);
         }

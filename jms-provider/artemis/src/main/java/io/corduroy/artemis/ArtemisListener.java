@@ -6,7 +6,6 @@ import io.corduroy.server.listener.ListenerContext;
 import io.corduroy.server.listener.ListenerService;
 import io.corduroy.transport.PortProtocol;
 import java.io.IOException;
-import java.util.concurrent.atomic.AtomicLong;
 
 /** Serves {@code artemis.address}. */
 public final class ArtemisListener implements ListenerService {
@@ -27,7 +26,6 @@ public final class ArtemisListener implements ListenerService {
                 context.advertised(),
                 context.linkOptions().tls().isPresent(),
                 context.clockMs());
-        AtomicLong keptBytes = new AtomicLong();
-        return StreamSocket.protocol(gateway, context, link -> new CoreSocket(gateway, link, members, keptBytes));
+        return StreamSocket.protocol(gateway, context, link -> new CoreSocket(gateway, link, members));
     }
 }

@@ -18,7 +18,6 @@ import io.corduroy.transport.MalformedFrameException;
 import java.nio.ByteBuffer;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -40,9 +39,6 @@ final class CoreSocket extends StreamSocket {
             "io.corduroy.artemis.wire.", Set.of("address", "queue", "key", "id", "host"), UnaryOperator.identity());
     private static final FrameTrace<Object> TRACE = new FrameTrace<>("artemis", TEXT::of);
 
-    /** What all sockets of the node keep of {@linkplain ProducerCredit rejected messages}. */
-    final AtomicLong keptBytes;
-
     private final Members members;
     private PacketSplitter splitter = new PacketSplitter();
     private @Nullable CoreClient client;
@@ -57,10 +53,9 @@ final class CoreSocket extends StreamSocket {
     /** The lower of the client's and the server's. */
     int version = Response.VERSION;
 
-    CoreSocket(Gateway gateway, Link<ByteBuffer> link, Members members, AtomicLong keptBytes) {
+    CoreSocket(Gateway gateway, Link<ByteBuffer> link, Members members) {
         super(gateway, link);
         this.members = members;
-        this.keptBytes = keptBytes;
     }
 
     @Override

@@ -27,25 +27,11 @@ final class Producer {
     private @Nullable Sender sender;
     private Uploads.@Nullable Upload upload;
 
-    /** One message, from its arrival to its outcome. */
-    private static final class Sending {
-        final String address;
-        final long number;
-
-        /** Null unless it may be kept, has a destination, and nothing tells its sender of a failure. */
-        ProducerCredit.@Nullable Repeatable again;
-
-        Sending(String address, long number) {
-            this.number = number;
-            this.address = address;
-        }
-    }
-
     Producer(CoreSession session) {
         this.session = session;
         client = session.client;
         maxBytes = client.socket.gateway.maxMessageBytes();
-        credit = new ProducerCredit(session);
+        credit = new ProducerCredit(session, this::sender);
     }
 
     private Sender sender() {
@@ -64,57 +50,43 @@ final class Producer {
     }
 
     private void send(String address, boolean awaited, long correlation, Consumer<Completion<WireMessage>> source) {
-        Sending sending = new Sending(address, credit.onSending(address));
         Transaction transaction;
         try {
             transaction = session.transactions.ofSend();
         } catch (JMSException e) {
             source.accept(Completion.ignored());
-            outcomeOf(sending, awaited, correlation, null).onFailed(JmsExceptions.failureOf(e));
+            outcomeOf(awaited, correlation, null).onFailed(JmsExceptions.failureOf(e));
             return;
         }
-        Completion<Nothing> outcome = outcomeOf(sending, awaited, correlation, transaction);
+        Completion<Nothing> outcome = outcomeOf(awaited, correlation, transaction);
         source.accept(outcome.after(message -> {
             if (address.equals(Management.ADDRESS)) {
                 new Management(session, reply -> sender().send(reply, null, outcome)).execute(message, outcome);
                 return;
             }
-            Completion<DestinationName> resolved = outcome.after(to -> {
-                int bytes = awaited || transaction != null ? Integer.MAX_VALUE : message.heapBytes();
-                if (credit.mayKeep(address, bytes)) {
-                    sending.again = new ProducerCredit.Repeatable(
-                            bytes, repeated -> transmit(message, address, to, null, repeated));
-                }
-                transmit(message, address, to, transaction, outcome);
-            });
+            Completion<DestinationName> resolved =
+                    outcome.after(to -> transmit(message, address, to, awaited, transaction, outcome));
             client.temporaries.prepareForReplies(
                     message, () -> client.addresses.resolveForSend(address, Messages.routingOf(message), resolved));
         }));
     }
 
     /** A failure that the application cannot learn of fails its transaction, or is logged. */
-    private Completion<Nothing> outcomeOf(
-            Sending sending, boolean awaited, long correlation, @Nullable Transaction transaction) {
+    private Completion<Nothing> outcomeOf(boolean awaited, long correlation, @Nullable Transaction transaction) {
         if (!awaited && transaction != null) { // the commit waits for it
             return Completion.of(done -> {}, transaction::fail);
         }
         Replies.Slot slot = session.replies.reserve();
-        String address = sending.address; // a waiting slot must not keep the message
-        long number = sending.number;
-        Runnable onStored = () -> credit.onStored(address, number);
         if (awaited) {
-            return Completion.of(done -> slot.respond(new Response.Done(correlation), onStored), failure -> {
+            return Completion.of(done -> slot.respond(new Response.Done(correlation)), failure -> {
                 if (transaction != null) {
                     transaction.fail(failure);
                 }
                 slot.fail(failure, correlation);
             });
         }
-        return Completion.of(done -> slot.end(onStored), failure -> {
+        return Completion.of(done -> slot.end(() -> {}), failure -> {
             client.socket.warn("a send failed, and no caller waits for it", failure.text());
-            if (failure.code() == ErrorCode.RESOURCE_EXHAUSTED) {
-                credit.onRejected(sending.address, sending.number, sending.again);
-            }
             slot.end(() -> {});
         });
     }
@@ -123,12 +95,14 @@ final class Producer {
             WireMessage message,
             String address,
             DestinationName to,
+            boolean awaited,
             @Nullable Transaction transaction,
             Completion<Nothing> outcome) {
         Completion<Nothing> sent = to.kind().isTemporary() ? droppingIfGone(outcome) : outcome;
         Sender.Inflation plain = () -> {
             OutboundMessage converted = Messages.toGateway(message, to, maxBytes);
             converted.withholdCredit = credit.withholderOf(address);
+            converted.fireAndForget = !awaited && transaction == null && credit.isUsed();
             return converted;
         };
         if (Messages.isCompressed(message)) {
@@ -182,7 +156,7 @@ final class Producer {
     }
 
     private Completion<Nothing> outcomeOfChunk(Request.SendChunk chunk) {
-        return outcomeOf(new Sending("", 0), chunk.awaited(), chunk.correlation(), null);
+        return outcomeOf(chunk.awaited(), chunk.correlation(), null);
     }
 
     private void endUpload() {

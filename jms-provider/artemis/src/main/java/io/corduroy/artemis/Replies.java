@@ -48,17 +48,10 @@ final class Replies {
         }
 
         void respond(Response response) {
-            respond(response, () -> {});
-        }
-
-        void respond(Response response, Runnable whenFirst) {
             if (waiting.peek() != this) {
                 charge(new Response.Packet(channel, response).encode().remaining());
             }
-            end(() -> {
-                whenFirst.run();
-                write(response);
-            });
+            end(() -> write(response));
         }
 
         private void charge(int bytes) {

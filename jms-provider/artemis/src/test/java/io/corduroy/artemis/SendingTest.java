@@ -214,7 +214,7 @@ class SendingTest extends CoreFixture {
         administer(AdminVerb.QUEUE_CREATE, Map.of("name", name, "max-messages", "1"));
         Session session = session("blockOnDurableSend=false&" + options, Session.AUTO_ACKNOWLEDGE);
         MessageProducer producer = session.createProducer(queue());
-        String text = "x".repeat(ProducerCredit.SMALL_BYTES);
+        String text = "x".repeat(128 << 10);
         BooleanSupplier returns = () -> catchThrowable(() -> producer.send(session.createTextMessage(text))) == null;
         Await.until("a send throws", () -> !returns.getAsBoolean());
 

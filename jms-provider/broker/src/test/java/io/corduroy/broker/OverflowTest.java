@@ -149,6 +149,35 @@ class OverflowTest {
         assertThat(isDone(client, first)).isTrue();
     }
 
+    private ClientFrame.CheckRoom check(long asking) {
+        return new ClientFrame.CheckRoom(1, client.nextRequest(), asking, TestClient.ORDERS);
+    }
+
+    @Test
+    void aCheckFindsAQueueFullFromAnOverflowUntilItHasLongHadRoom() {
+        alter("queue", "max-messages", "1", "overflow", "block");
+        client.send(producer, queue, "full");
+        client.done(check(0));
+
+        exceedLimit(client.message(producer, queue, "beyond"));
+
+        assertThat(client.failed(check(0)).code()).isEqualTo(ErrorCode.SEND_BLOCKED);
+        ClientFrame.CheckRoom waiting = check(client.producer(2));
+        client.tell(waiting);
+        assertThat(stat("blocked-producers")).isEqualTo("2");
+        client.tell(client.admin("queue.alter", Map.of("name", "orders", "max-messages", "10")));
+        partition.settle();
+        assertThat(isDone(client, waiting.requestId())).isTrue();
+        alter("queue", "max-messages", "1", "overflow", "reject");
+        assertThat(client.failed(check(0)).code()).isEqualTo(ErrorCode.RESOURCE_EXHAUSTED);
+
+        alter("queue", "max-messages", "10");
+        partition.advance(60_000);
+        client.done(check(0));
+        alter("queue", "max-messages", "1");
+        client.done(check(0));
+    }
+
     @Test
     void aCommitBehindABlockedSendIsToBeRepeated() {
         alter("queue", "max-messages", "1", "overflow", "block");

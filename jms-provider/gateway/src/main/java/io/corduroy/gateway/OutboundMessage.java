@@ -46,6 +46,12 @@ public final class OutboundMessage {
      */
     public @Nullable Supplier<Runnable> withholdCredit;
 
+    /**
+     * Whether the client cannot learn of a rejection, and its credit depends on {@link Sender#checkRoom}. A non-persistent message is
+     * then stored beyond a limit.
+     */
+    public boolean fireAndForget;
+
     /** The properties that {@link ScheduleProperties} reads. */
     final Map<String, @Nullable Object> scheduling = new HashMap<>(0);
 

@@ -11,6 +11,7 @@ import io.corduroy.client.large.ChunkedBody;
 import io.corduroy.client.link.ConnectionCore;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.WireFeature;
 import io.corduroy.protocol.message.EncodedMessage;
 import io.corduroy.protocol.message.ForeignHeader;
 import jakarta.jms.JMSException;
@@ -25,6 +26,7 @@ final class Send implements SendCompletion, Steps.Caller {
     private final Envelope envelope;
     private final @Nullable Transaction transaction;
     private final Confirmation completion;
+    private boolean fireAndForget;
     private List<DestinationName> members = List.of();
     private @Nullable Failure failure;
     private int submitted;
@@ -39,7 +41,9 @@ final class Send implements SendCompletion, Steps.Caller {
             Sender sender,
             Envelope envelope,
             @Nullable Transaction transaction,
-            Confirmation completion) {
+            Confirmation completion,
+            boolean fireAndForget) {
+        this.fireAndForget = fireAndForget;
         this.host = host;
         this.sender = sender;
         this.envelope = envelope;
@@ -206,6 +210,7 @@ final class Send implements SendCompletion, Steps.Caller {
                     Completion.of(stored -> {}, this::remember));
         }
         boolean transacted = transaction != null || hasOwnTransaction();
+        fireAndForget &= !host.engine.lacks(target.partition(), WireFeature.ROOM_CHECKS);
         awaited++;
         host.throttle.onSent();
         host.engine.send(
@@ -217,6 +222,11 @@ final class Send implements SendCompletion, Steps.Caller {
                         chunks,
                         body == null ? copy.encoded() : body.head()),
                 this);
+    }
+
+    @Override
+    public boolean isFireAndForget() {
+        return fireAndForget;
     }
 
     @Override

@@ -76,6 +76,14 @@ public final class Sender {
                 }));
     }
 
+    /**
+     * For a client that is slowed by credit. Completes when a destination has room after the earlier sends, and fails if it
+     * is full and rejects. Neither later calls nor the end of the connection wait for it.
+     */
+    public void checkRoom(DestinationName written, Completion<Nothing> completion) {
+        host.steps.run(Steps.Caller.of(this), () -> new RoomCheck(host, this).start(written, completion));
+    }
+
     private void whenRoom(int delayMs, Runnable action) {
         host.schedule(delayMs, () -> {
             if (!host.gateway.mayInflate() && !host.ended) {
@@ -103,7 +111,7 @@ public final class Sender {
                     unfinished--;
                     releaseIfDone();
                 }));
-        return Optional.of(new Send(host, this, envelope, transaction, confirmation));
+        return Optional.of(new Send(host, this, envelope, transaction, confirmation, plain.fireAndForget));
     }
 
     /** A delivery measures the body as it is stored, which can be larger than it was in the sender's frames. */
@@ -141,6 +149,10 @@ public final class Sender {
         if (waiting != null) {
             host.run(waiting);
         }
+    }
+
+    boolean isClosed() {
+        return closed;
     }
 
     boolean hasUnfinished() {

@@ -64,7 +64,9 @@ public enum WireFeature {
     /** A resuming client names how far it has seen the log. */
     LOG_POINTS(9),
     /** The server says whether it keeps its data in memory. */
-    IN_MEMORY_FLAG(9);
+    IN_MEMORY_FLAG(9),
+    /** A gateway can ask whether a destination has room, before it grants credit. */
+    ROOM_CHECKS(9);
 
     private final int since;
 

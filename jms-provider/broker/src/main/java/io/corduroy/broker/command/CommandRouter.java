@@ -356,6 +356,11 @@ public final class CommandRouter implements ClientFrame.CommandHandler {
     }
 
     @Override
+    public void onCheckRoom(ClientFrame.CheckRoom command) {
+        sends.onCheckRoom(client(), command);
+    }
+
+    @Override
     public void onRollback(ClientFrame.Rollback command) {
         transactions.onRollback(client(), command);
         sends.onRollback(client(), command.sessionId());

@@ -50,6 +50,8 @@ public final class FrameRules {
         allow(ClientFrame.Send.class);
         allow(ClientFrame.SendRun.class);
         allow(ClientFrame.Append.class);
+        // Overflows tells a user who may not send that there is room.
+        allow(ClientFrame.CheckRoom.class);
         // Checked by the group coordinator, with GroupRules.
         allow(ClientFrame.GroupCall.class);
         // Checked by KafkaTransactions, with TransactionalIdRules.

@@ -48,7 +48,7 @@ final class BlockedProducers {
     /** A session has one open transaction, and at most a few suspended XA branches. */
     private static final int MAX_TRANSACTIONS = 256;
 
-    /** In how many lines a producer waits for messages that were stored beyond the limit. */
+    /** In how many lines a producer waits without a blocked send. Its gateway polls the other destinations. */
     private static final int MAX_EXCEEDED_LINES = 16;
 
     private final Journal journal;
@@ -270,6 +270,20 @@ final class BlockedProducers {
         }
     }
 
+    /** Lets a producer wait for room without a message. Returns false if it waits in that line already, or in too many. */
+    boolean awaitCall(Block block, long requestId) {
+        List<Block> exceeded = block.progress.exceeded;
+        exceeded.stream().filter(each -> each.link != block.link).toList().forEach(this::end);
+        if (exceeded.size() == MAX_EXCEEDED_LINES
+                || exceeded.stream()
+                        .anyMatch(each -> each.destination == block.destination && each.selective == block.selective)) {
+            return false;
+        }
+        exceeded.add(block);
+        enter(block, requestId);
+        return true;
+    }
+
     /** Lets a request wait with its producer's block. If there is none, responds and returns null. */
     private @Nullable Block enterLine(AttachedClient client, @Nullable ProducerProgress progress, long requestId) {
         Block block = progress == null ? null : progress.block;
@@ -281,11 +295,15 @@ final class BlockedProducers {
         if (block.requestId != 0) {
             client.link.done(block.requestId); // replaced by one that waits less
         }
+        enter(block, requestId);
+        return block;
+    }
+
+    private void enter(Block block, long requestId) {
         block.requestId = requestId;
         block.line = lineFor(block);
         block.line.waiting.add(block);
         countWaiting(block.destination);
-        return block;
     }
 
     /** Ends all waits of a producer. */

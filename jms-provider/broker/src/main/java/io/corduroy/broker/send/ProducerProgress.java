@@ -32,7 +32,7 @@ final class ProducerProgress {
 
     BlockedProducers.@Nullable Block block;
 
-    /** The blocks whose messages were stored beyond the limit, and that still wait for room. */
+    /** The blocks that wait for room without a message: it was stored beyond the limit, or is yet to be sent. */
     final List<BlockedProducers.Block> exceeded = new ArrayList<>(0);
 
     /** Whether a blocking limit does not apply to its next send. */

@@ -63,6 +63,7 @@ public final class Sends {
     private final DuplicateIdLimit duplicateIds;
     private final PatternGroups patternGroups;
     private final BlockedProducers blocked;
+    private final Overflows overflows;
     private final TrafficTable traffic;
     private boolean warnedOfCopies;
 
@@ -83,6 +84,7 @@ public final class Sends {
         this.blocked = new BlockedProducers(journal, quotas);
         this.traffic = clients.traffic();
         this.checks = new SendChecks(context, deletions);
+        this.overflows = new Overflows(state, journal, quotas, limits, checks, blocked);
         this.appends = new Appends(context, checks, quotas, limits, traffic);
         this.duplicates = new DuplicateChecks(state);
         this.duplicateIds = new DuplicateIdLimit(partition, state, journal, limits);
@@ -143,7 +145,18 @@ public final class Sends {
     }
 
     public void onExceedLimit(AttachedClient client, ClientFrame.ExceedLimit command) {
-        blocked.onExceedLimit(client, progressOf(client, command.producer()), command.requestId());
+        ProducerProgress progress = progressOf(client, command.producer());
+        BlockedProducers.Block block = progress == null ? null : progress.block;
+        if (block != null) {
+            overflows.onOverflow(block.destination, new Overflows.Message(block.bytes, block.selective, null, 0));
+        }
+        blocked.onExceedLimit(client, progress, command.requestId());
+    }
+
+    public void onCheckRoom(AttachedClient client, ClientFrame.CheckRoom command) {
+        Producer producer = state.producer(command.producer());
+        overflows.onCheck(
+                client, producer == null || producer.client() != client.client ? null : side(producer), command);
     }
 
     private @Nullable ProducerProgress progressOf(AttachedClient client, long number) {
@@ -274,6 +287,15 @@ public final class Sends {
         LogKind log = logs.logFor(progress, send, destination);
         Refusal full = checks.noRoom(
                 log, overflow, () -> admitToMemory(client, progress, send, kind, destination, log, hasDuplicateId));
+        if (full != null && send.fireAndForget()) {
+            overflows.onOverflow(
+                    destination,
+                    new Overflows.Message(
+                            large.bytesOf(progress, send),
+                            overflow == null ? null : overflow.selective(),
+                            log,
+                            LogChoice.laneOf(send, destination, log)));
+        }
         if (full != null && !(send.fireAndForget() && fitsIntoReserve(send, destination, log, hasDuplicateId))) {
             refuse(client, progress, send, full.code(), full.text());
             return;

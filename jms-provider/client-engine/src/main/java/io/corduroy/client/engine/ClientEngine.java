@@ -8,6 +8,7 @@ import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.SubscriptionSpec;
+import io.corduroy.protocol.WireFeature;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.frame.ServerFrame.BranchEntry;
@@ -270,6 +271,39 @@ public final class ClientEngine extends ConnectionEngine {
         if (!failsWithout(sessionId, completion)) {
             sends.openProducer(sessionId, partition, completion);
         }
+    }
+
+    /**
+     * Asks whether a share has room; see {@link ClientFrame.CheckRoom}. The session can wait in the line if it is a producer on
+     * that partition.
+     */
+    public void checkRoom(int sessionId, Route.Target target, Completion<Nothing> completion) {
+        if (!failsWithout(sessionId, completion)) {
+            int partition = target.partition();
+            ProducerState producer = registry.session(sessionId).producers.get(partition);
+            opener.submit(
+                    partition,
+                    Repetition.REPEATED,
+                    id -> new ClientFrame.CheckRoom(
+                            partition,
+                            id,
+                            producer != null && producer.isOpen()
+                                    ? producer.identity().number()
+                                    : 0,
+                            target.destination()),
+                    completion);
+        }
+    }
+
+    /** Whether a destination has been opened, and is not known to have changed since. */
+    public boolean isOpen(DestinationName name) {
+        DestinationState home = registry.findHome(name);
+        return home != null && home.isOpen();
+    }
+
+    /** Whether a partition's leader is known to lack a feature. */
+    public boolean lacks(int partition, WireFeature feature) {
+        return opener.lacks(partition, feature);
     }
 
     /**

@@ -213,6 +213,11 @@ final class ClientFrameReader {
                 in.number("partition"), in.longNumber("requestId"), in.longNumber("producer"), in.number("maxWaitMs"));
     }
 
+    static ClientFrame.CheckRoom checkRoom(FieldReader in) throws MalformedFrameException {
+        return new ClientFrame.CheckRoom(
+                in.number("partition"), in.longNumber("requestId"), in.longNumber("producer"), in.destination());
+    }
+
     static ClientFrame.GatherTopics gatherTopics(FieldReader in) throws MalformedFrameException {
         return new ClientFrame.GatherTopics(in.number("partition"), in.longNumber("requestId"), in.destination());
     }

@@ -182,6 +182,13 @@ final class ClientFrameWriter implements ClientFrame.Handler, ClientFrame.Comman
     }
 
     @Override
+    public void onCheckRoom(ClientFrame.CheckRoom command) {
+        out.number("requestId", command.requestId())
+                .number("producer", command.producer())
+                .destination(command.destination());
+    }
+
+    @Override
     public void onGatherTopics(ClientFrame.GatherTopics command) {
         out.number("requestId", command.requestId()).destination(command.wildcard());
     }

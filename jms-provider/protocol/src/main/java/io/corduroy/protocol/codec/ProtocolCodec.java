@@ -151,6 +151,7 @@ public final class ProtocolCodec implements FrameCodec<Frame> {
             case SUSPEND -> ClientFrameReader.suspend(in);
             case AWAIT_ROOM -> ClientFrameReader.awaitRoom(in);
             case EXCEED_LIMIT -> ClientFrameReader.exceedLimit(in);
+            case CHECK_ROOM -> ClientFrameReader.checkRoom(in);
             case GATHER_TOPICS -> ClientFrameReader.gatherTopics(in);
             case ROUTES_FORGOTTEN -> ClientFrameReader.routesForgotten(in);
             case APPEND -> ClientFrameReader.append(in);

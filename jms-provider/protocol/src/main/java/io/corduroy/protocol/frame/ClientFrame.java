@@ -212,6 +212,9 @@ public sealed interface ClientFrame extends Frame {
         /** Only a handler that blocks sends receives it. */
         default void onExceedLimit(ExceedLimit command) {}
 
+        /** Receives a {@link CheckRoom}. */
+        default void onCheckRoom(CheckRoom command) {}
+
         /** Only a handler of one of several log partitions receives it. */
         default void onGatherTopics(GatherTopics command) {}
 
@@ -825,6 +828,22 @@ public sealed interface ClientFrame extends Frame {
         @Override
         public void dispatch(CommandHandler handler) {
             handler.onExceedLimit(this);
+        }
+    }
+
+    /**
+     * Asks whether a gateway may grant credit for a destination. It is full if a message has recently overflowed it, in a
+     * fire-and-forget send or after {@link ExceedLimit}, and such a message would not fit now. The response is {@link
+     * ServerFrame.Done} if there is room, and {@code RESOURCE_EXHAUSTED} if the destination rejects sends. If it blocks them, the
+     * response waits for room, or is {@code SEND_BLOCKED} if the producer cannot join the line. Since protocol version 9.
+     *
+     * @param producer the one that waits in the line; 0 for none
+     * @param destination with its share
+     */
+    record CheckRoom(int partition, long requestId, long producer, DestinationName destination) implements Command {
+        @Override
+        public void dispatch(CommandHandler handler) {
+            handler.onCheckRoom(this);
         }
     }
 

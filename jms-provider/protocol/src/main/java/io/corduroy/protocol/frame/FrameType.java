@@ -53,6 +53,7 @@ public enum FrameType {
     FIND_OFFSET(47, V2, ClientFrame.FindOffset.class),
     TRANSACTION_CALL(48, V3, ClientFrame.TransactionCall.class),
     EXCEED_LIMIT(49, ProtocolVersion.V7, ClientFrame.ExceedLimit.class),
+    CHECK_ROOM(50, ProtocolVersion.V9, ClientFrame.CheckRoom.class),
 
     WELCOME(64, OLDEST, ServerFrame.Welcome.class),
     REFUSED(65, OLDEST, ServerFrame.Refused.class),

@@ -100,6 +100,7 @@ final class SampleFrames {
                 new ClientFrame.Processing(1, 30, List.of(new LaneRange(4, 300, 300))),
                 new ClientFrame.AwaitRoom(1, 204, 300, 5_000),
                 new ClientFrame.ExceedLimit(1, 205, 300),
+                new ClientFrame.CheckRoom(1, 206, 300, new DestinationName(DestinationName.Kind.QUEUE, "jobs")),
                 new ClientFrame.GatherTopics(
                         2, 204, new DestinationName(DestinationName.Kind.TOPIC, "corduroy.wildcard:a.*")),
                 new ClientFrame.RoutesForgotten(2, 300),

@@ -48,7 +48,7 @@ final class FrameInputs implements Catalogue {
                 input("Send", "pipelined, on many connections", FrameInputs::pipelinedSends),
                 input("SendRun", "the most sends, on many connections", FrameInputs::runs),
                 input("SendPiece FetchPiece", "the smallest chunks", FrameInputs::chunks),
-                input("AwaitRoom ExceedLimit", "floods", FrameInputs::awaitRoom),
+                input("AwaitRoom ExceedLimit CheckRoom", "floods", FrameInputs::awaitRoom),
                 input("GatherTopics RoutesForgotten", "floods", FrameInputs::gatherTopics),
                 input("Credit", "many consumers that do not read", FrameInputs::unreadDeliveries),
                 input("Unsubscribe", "long errors that are not read", FrameInputs::unreadErrors),
@@ -186,11 +186,14 @@ final class FrameInputs implements Catalogue {
                     ServerFrame.Rows.class);
             peer.send(peer.queue("full"), 2, 0, FramePeer.message(0)).is("SendConfirmed", "SEND_BLOCKED");
             long producer = peer.producer();
+            DestinationName absent = new DestinationName(DestinationName.Kind.QUEUE, "absent");
             return peer.flood(
                             size(10_000, 1_000_000),
                             i -> i % 2 == 0
                                     ? new ClientFrame.ExceedLimit(1, ID, producer)
-                                    : new ClientFrame.AwaitRoom(1, ID, producer, 0))
+                                    : i % 4 == 1
+                                            ? new ClientFrame.AwaitRoom(1, ID, producer, 0)
+                                            : new ClientFrame.CheckRoom(1, ID, producer, absent))
                     .is("Done")
                     .toString();
         }
