@@ -58,6 +58,24 @@ class LongListTest {
     }
 
     @Test
+    void theSubscriptionsOfOneNameAreFoundWithoutVisitingTheOthers() {
+        client.tell(client.admin("topic.create", Map.of("name", "t")));
+        partition.settle();
+        names.forEach(name -> client.tell(
+                client.admin("subscription.create", Map.of("topic", "t", "subscription", name, "shared", "true"))));
+        client.tell(client.admin(
+                "subscription.create", Map.of("topic", "t", "subscription", names.get(1), "client-id", "shop")));
+        partition.settle();
+        client.received.clear();
+
+        client.tell(client.admin("subscription.list", Map.of("pattern", names.get(1))));
+
+        assertThat(client.take(ServerFrame.Rows.class).rows())
+                .extracting(row -> row.get("subscription"))
+                .containsExactly(names.get(1), names.get(1));
+    }
+
+    @Test
     void theLayoutsOfAllTopicsTakeSeveralSteps() {
         names.forEach(name -> client.tell(client.admin("topic.create", Map.of("name", name))));
         partition.settle();

@@ -52,7 +52,7 @@ final class SubscriptionVerbs {
             @Override
             public void forEach(Consumer<Subscription> action) {
                 String topic = call.request().text(AdminArgument.TOPIC).orElse("");
-                state.subscriptions().forEach(each -> {
+                forEachCandidate(call, each -> {
                     if (isListed(each, topic, call.address())) {
                         action.accept(each);
                     }
@@ -86,6 +86,16 @@ final class SubscriptionVerbs {
                                         call.verb(), item, OldestMessageSearch.NONE, journal.wallClockMs()));
             }
         };
+    }
+
+    /** A gateway asks for a single name before sends, so that must not visit all subscriptions. */
+    private void forEachCandidate(AdminCall call, Consumer<Subscription> action) {
+        String pattern = call.request().text(AdminArgument.PATTERN).orElse("*");
+        if (pattern.isEmpty() || pattern.contains("*")) {
+            state.subscriptions().forEach(action);
+        } else {
+            state.subscriptionsNamed(pattern).forEach(action);
+        }
     }
 
     Listing.Source<Subscription> bindings(AdminRequest request) {

@@ -57,27 +57,21 @@ final class Destinations {
     // For look-ups only, never iterated.
     private final Map<DestinationName, Destination> byName = new HashMap<>();
     private final Map<Long, SortedSet<Integer>> idsByOwner = new HashMap<>();
-    private final Map<SubscriptionName, List<Subscription>> subscriptionsByName = new HashMap<>();
+    /** The subscriptions that share a name are neighbors, whatever their client IDs. */
+    private final NavigableMap<SubscriptionName, List<Subscription>> subscriptionsByName = new TreeMap<>();
 
     /** Durable and non-durable subscriptions have separate name spaces (Jakarta Messaging 3.1, 4.2). */
-    private record SubscriptionName(boolean durable, String clientId, String name) {
+    private record SubscriptionName(boolean durable, String clientId, String name)
+            implements Comparable<SubscriptionName> {
         static SubscriptionName of(SubscriptionSpec spec) {
             return new SubscriptionName(spec.kind().isDurable(), spec.clientId(), spec.name());
         }
 
-        // The generated methods are slow until they are compiled, and deleting a topic calls them for each
-        // subscription.
         @Override
-        public boolean equals(@Nullable Object other) {
-            return other instanceof SubscriptionName that
-                    && durable == that.durable
-                    && clientId.equals(that.clientId)
-                    && name.equals(that.name);
-        }
-
-        @Override
-        public int hashCode() {
-            return 31 * (31 * Boolean.hashCode(durable) + clientId.hashCode()) + name.hashCode();
+        public int compareTo(SubscriptionName other) {
+            int order = name.compareTo(other.name);
+            order = order != 0 ? order : clientId.compareTo(other.clientId);
+            return order != 0 ? order : Boolean.compare(durable, other.durable);
         }
     }
 
@@ -125,6 +119,15 @@ final class Destinations {
 
     List<Subscription> subscriptionsNamed(SubscriptionSpec spec) {
         return List.copyOf(subscriptionsByName.getOrDefault(SubscriptionName.of(spec), List.of()));
+    }
+
+    List<Subscription> subscriptionsNamed(String name) {
+        return subscriptionsByName
+                .subMap(new SubscriptionName(false, "", name), new SubscriptionName(false, "", name + '\0'))
+                .values()
+                .stream()
+                .flatMap(List::stream)
+                .toList();
     }
 
     /** The next non-durable subscription ID; these count down from −1. */

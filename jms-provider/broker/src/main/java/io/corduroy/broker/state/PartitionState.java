@@ -447,6 +447,11 @@ public final class PartitionState {
         return destinations.subscriptionsNamed(spec);
     }
 
+    /** The subscriptions of one name, with any client ID and durability. */
+    public List<Subscription> subscriptionsNamed(String name) {
+        return destinations.subscriptionsNamed(name);
+    }
+
     public NumberMap<Subscription> subscriptions() {
         return destinations.subscriptions;
     }
