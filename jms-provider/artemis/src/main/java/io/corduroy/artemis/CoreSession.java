@@ -60,6 +60,8 @@ final class CoreSession {
             producer.beginLarge(large.message());
         } else if (request instanceof Request.SendChunk chunk) {
             producer.continueLarge(chunk);
+        } else if (request instanceof Request.Oversized oversized) {
+            producer.refuse(oversized);
         } else if (request instanceof Request.Xa call) {
             transactions.execute(call);
         } else {

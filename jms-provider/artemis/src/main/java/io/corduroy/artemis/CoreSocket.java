@@ -32,6 +32,9 @@ final class CoreSocket extends StreamSocket {
     private static final int MIN_TIME_TO_LIVE_MS = 100;
     private static final int DEFAULT_TIME_TO_LIVE_MS = 60_000;
 
+    /** A client may ping just as often as its time to live demands. Artemis looks for silent clients only at this interval. */
+    private static final int LATE_PING_MS = 2_000;
+
     /** If the socket closes while the client reads the last packet, it may miss the error, or leave a call waiting. */
     private static final int ERROR_LINGER_MS = 500;
 
@@ -64,9 +67,11 @@ final class CoreSocket extends StreamSocket {
             ByteBuffer bytes = splitter.read(in).orElse(null);
             if (bytes != null) {
                 channelOfRequest = bytes.getLong(1);
-                Request.Packet packet = RequestReader.read(bytes);
+                int oversize = splitter.oversizedBytes();
+                Request.Packet packet =
+                        oversize == 0 ? RequestReader.read(bytes) : RequestReader.readOversized(bytes, oversize);
                 TRACE.onReceived(link, packet);
-                execute(packet, bytes.remaining());
+                execute(packet, Math.max(oversize, bytes.remaining()));
             }
         } catch (MalformedFrameException e) {
             onFailed(Failure.refused(ErrorCode.PROTOCOL, String.valueOf(e.getMessage())));
@@ -97,7 +102,7 @@ final class CoreSocket extends StreamSocket {
 
     private void onPing(Request.Ping ping) {
         long wantedMs = ping.timeToLiveMs();
-        timeToLiveMs = wantedMs < 0 ? 0 : (int) Math.min(Integer.MAX_VALUE, Math.max(MIN_TIME_TO_LIVE_MS, wantedMs));
+        timeToLiveMs = wantedMs < 0 ? 0 : (int) Math.min(Integer.MAX_VALUE - LATE_PING_MS, Math.max(MIN_TIME_TO_LIVE_MS, wantedMs));
         watchSilence();
         write(PINGS, new Response.Ping(wantedMs));
         if (client != null) {
@@ -108,7 +113,7 @@ final class CoreSocket extends StreamSocket {
 
     /** The server also pings by itself, because it does not read the client's pings while it is behind. */
     private void watchSilence() {
-        link.setReadIdle(timeToLiveMs);
+        link.setReadIdle(timeToLiveMs == 0 ? 0 : timeToLiveMs + LATE_PING_MS);
         if (timeToLiveMs > 0) {
             link.lowerWriteIdle(timeToLiveMs / 3);
         }
@@ -117,6 +122,9 @@ final class CoreSocket extends StreamSocket {
     @Override
     public void onIdle(Link<ByteBuffer> idle) {
         write(PINGS, new Response.Ping(timeToLiveMs));
+        if (client != null) {
+            announceChanges();
+        }
     }
 
     /** A session factory of the Core API logs in only with its first session. */

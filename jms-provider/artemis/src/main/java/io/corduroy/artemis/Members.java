@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * The topology that a node announces. A client dials its entries instead of the URL, and takes the ID of the latest entry with
@@ -23,10 +24,10 @@ final class Members {
     private final boolean tls;
     private final LongSupplier clockMs;
     private final BitSet slots = new BitSet();
-    private View view = new View(Map.of(), 0);
+    private View view = new View(Map.of(), List.of(), 0);
 
-    /** The live nodes' addresses, and the event number of their latest change. */
-    record View(Map<Integer, ListenAddress> addresses, long event) {}
+    /** The live nodes' addresses, the nodes that have gone offline, and the event number of the latest change. */
+    record View(Map<Integer, ListenAddress> addresses, List<Integer> offline, long event) {}
 
     Members(
             int node,
@@ -46,7 +47,10 @@ final class Members {
         Map<Integer, ListenAddress> live = advertised.get();
         Map<Integer, ListenAddress> shown = live.containsKey(node) ? live : Map.of();
         if (!shown.equals(view.addresses())) {
-            view = new View(shown, Math.max(view.event() + 1, clockMs.getAsLong()));
+            List<Integer> offline = Stream.concat(view.offline().stream(), view.addresses().keySet().stream())
+                    .filter(number -> !shown.containsKey(number))
+                    .toList();
+            view = new View(shown, offline, Math.max(view.event() + 1, clockMs.getAsLong()));
         }
         return view;
     }
@@ -56,19 +60,29 @@ final class Members {
         return new Response.Member(idOf(node), 0, null, null, clientVersion);
     }
 
-    /** Each node with the next one as its backup, which is where {@code reconnectAttempts} goes. */
+    /**
+     * Each node with the next one as its backup, which is where {@code reconnectAttempts} goes. The entry of an offline node leads
+     * to the next live one, because a client without {@code ha=true} ignores a withdrawal.
+     */
     List<Response.Member> entriesOf(View known, int clientVersion) {
         List<Response.Member> entries = new ArrayList<>();
         TreeMap<Integer, Response.Connector> connectors = new TreeMap<>();
         known.addresses()
                 .forEach((number, address) -> connectors.put(
                         number, new Response.Connector("node-" + number, address.host(), address.port(), tls)));
-        connectors.forEach((number, primary) -> {
-            int next = Objects.requireNonNullElse(connectors.higherKey(number), connectors.firstKey());
-            entries.add(new Response.Member(
-                    idOf(number), known.event(), primary, next == number ? null : connectors.get(next), clientVersion));
-        });
+        if (!connectors.isEmpty()) {
+            known.offline().forEach(number -> entries.add(entryOf(number, connectors, known.event(), clientVersion)));
+        }
+        connectors.keySet().forEach(number -> entries.add(entryOf(number, connectors, known.event(), clientVersion)));
         return entries;
+    }
+
+    private Response.Member entryOf(
+            int number, TreeMap<Integer, Response.Connector> live, long event, int clientVersion) {
+        int first = Objects.requireNonNullElse(live.ceilingKey(number), live.firstKey());
+        int next = Objects.requireNonNullElse(live.higherKey(first), live.firstKey());
+        return new Response.Member(
+                idOf(number), event, live.get(first), next == first ? null : live.get(next), clientVersion);
     }
 
     /**

@@ -15,6 +15,7 @@ import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.transport.MalformedFrameException;
 import jakarta.jms.JMSException;
+import java.nio.ByteBuffer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -153,6 +154,20 @@ final class Producer {
         } else if (chunk.awaited()) {
             outcomeOfChunk(chunk).onDone(Nothing.NOTHING);
         }
+    }
+
+    /** Fails a send like any other that is too large, so that the connection goes on. */
+    void refuse(Request.Oversized packet) {
+        Failure tooLarge = Failure.refused(ErrorCode.MESSAGE_TOO_LARGE, Messages.tooLarge(maxBytes));
+        if (!packet.isChunk()) {
+            send("", packet.awaited(), packet.correlation(), whole -> whole.onFailed(tooLarge));
+            return;
+        }
+        if (upload != null) {
+            upload.fail(tooLarge);
+        }
+        continueLarge(
+                new Request.SendChunk(ByteBuffer.allocate(0), packet.last(), packet.awaited(), packet.correlation()));
     }
 
     private Completion<Nothing> outcomeOfChunk(Request.SendChunk chunk) {

@@ -179,7 +179,7 @@ final class Queues {
         String filter = request.filter();
         if (!source.isQueue() && request.browses()) {
             completion.onFailed(Errors.unsupported("browsing a subscription", "bind a queue to the topic"));
-        } else if (filter.isBlank() || filter.equals(source.info().filter())) {
+        } else if (filter.isBlank() || Filters.areSame(filter, source.info().filter())) {
             completion.onDone(source);
         } else if (source.isQueue()
                 || (source.info().filter().isEmpty() && !source.info().durable())) {

@@ -100,7 +100,7 @@ final class Uploads {
             }
         }
 
-        private void fail(Failure why) {
+        void fail(Failure why) {
             failure = why;
             chunks.clear();
             spooled.free();

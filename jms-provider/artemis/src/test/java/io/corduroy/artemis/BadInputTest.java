@@ -10,6 +10,7 @@ import static io.corduroy.harness.CorePackets.join;
 import static io.corduroy.harness.CorePackets.packet;
 import static io.corduroy.harness.CorePackets.ping;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import ch.qos.logback.classic.Level;
@@ -23,6 +24,8 @@ import io.corduroy.harness.ArtemisClient.Packet;
 import io.corduroy.harness.CorePackets;
 import io.corduroy.harness.Sizes;
 import io.corduroy.server.EmbeddedBroker;
+import jakarta.jms.BytesMessage;
+import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
 import jakarta.jms.Queue;
 import jakarta.jms.Session;
@@ -42,6 +45,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
 /** Bad input ends its own connection or request, and nothing else. The fixture checks that no memory stays charged. */
@@ -190,6 +194,37 @@ class BadInputTest extends CoreFixture {
         client.write(ping(1_500));
 
         assertThat(client.readToEnd()).isNotEmpty().allMatch(packet -> packet.type() == 10);
+    }
+
+    /** The server's own pings measure the time: it sends three in a time to live. */
+    @Test
+    void aPingMayBeAMomentLate() throws IOException {
+        ArtemisClient client = client().logIn();
+
+        client.write(ping(150));
+
+        for (int i = 0; i < 8; i++) {
+            assertThat(client.read()).isPresent();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {5 << 20, 6 << 20, 64 << 20})
+    void anOversizedPacketFailsOnlyItsSend(int minLargeBytes) throws JMSException {
+        Connection connection = connect("callTimeout=10000&minLargeMessageSize=" + minLargeBytes);
+        Session session = connection.createSession();
+        Session transacted = connection.createSession(Session.SESSION_TRANSACTED);
+        BytesMessage message = session.createBytesMessage();
+        message.writeBytes(new byte[11 << 20]);
+
+        assertThatThrownBy(() -> session.createProducer(queue()).send(message))
+                .hasMessageContaining("gateway.max-message-size");
+        message.reset();
+        transacted.createProducer(queue()).send(message);
+        assertThatThrownBy(transacted::commit).hasMessageContaining("gateway.max-message-size");
+
+        send(session, queue(), "a");
+        assertThat(rest()).containsExactly("a");
     }
 
     @Test

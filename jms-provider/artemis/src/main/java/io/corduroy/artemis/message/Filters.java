@@ -50,6 +50,11 @@ public final class Filters {
         return ofJms || selector.equals(filter) ? selector : selector + TRANSLATED;
     }
 
+    /** Whether two filters differ at most in the names of headers. A reconnecting client says only later that it rewrites them. */
+    public static boolean areSame(String one, String other) {
+        return toSelector(one, true).equals(toSelector(other, true));
+    }
+
     /** The filter that a client has for a stored subscription. */
     public static String toFilter(String selector, SubscriptionSpec subscription, boolean ofJms) {
         if (!ofJms && !selector.endsWith(TRANSLATED)) {

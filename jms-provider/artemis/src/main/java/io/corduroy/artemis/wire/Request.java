@@ -136,6 +136,9 @@ public sealed interface Request {
     /** A part of a large body. */
     record SendChunk(ByteBuffer bytes, boolean last, boolean awaited, long correlation) implements Request {}
 
+    /** A message or a chunk whose packet was beyond the limit, and has been skipped. */
+    record Oversized(boolean isChunk, boolean last, boolean awaited, long correlation) implements Request {}
+
     /** From version 132, a client awaits only a commit that has a correlation. */
     record Commit(long correlation) implements Request {}
 

@@ -22,6 +22,19 @@ public final class RequestReader {
         return new Request.Packet(in.readLong(), read(type, in));
     }
 
+    /** Takes the two ends of a packet that was beyond the limit. */
+    public static Request.Packet readOversized(ByteBuffer ends, int lengthBytes) throws MalformedFrameException {
+        WireInput in = new WireInput(ends);
+        byte type = in.readByte();
+        long channel = in.readLong();
+        long bytesAfterBody = (long) lengthBytes - in.readInt() - PacketSplitter.HEADER_BYTES;
+        if (type != 71 && type != 73) {
+            throw new MalformedFrameException("a packet has " + lengthBytes + " bytes; see gateway.max-message-size");
+        }
+        boolean last = bytesAfterBody > 1 + in.remaining(); // only the last chunk has the size of the plain body
+        return new Request.Packet(channel, new Request.Oversized(type == 73, type == 71 || last, in.readBoolean(), in.readLong()));
+    }
+
     private static Request read(byte type, WireInput in) throws MalformedFrameException {
         return switch (type) {
             case 10 -> new Request.Ping(in.readLong());

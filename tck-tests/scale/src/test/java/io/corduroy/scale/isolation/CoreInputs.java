@@ -70,6 +70,7 @@ final class CoreInputs extends StreamSocketInputs {
                 input("Send", "the most repeats of a large body", CoreInputs::repeats),
                 input("Send ProducerCredit", "rejected in many sessions, and not awaited", CoreInputs::rejected),
                 input("SendLarge SendChunk", "unfinished in many sessions", CoreInputs::uploads),
+                input("Oversized", "many packets beyond the limit", CoreInputs::oversized),
                 input("ProducerCredit", "for many addresses", CoreInputs::credit),
                 input("QueryAddress QueryQueue", "many names", CoreInputs::queries),
                 input("QueryQueue ForceDelivery", "behind a send that waits", CoreInputs::waitingResponses),
@@ -299,6 +300,12 @@ final class CoreInputs extends StreamSocketInputs {
                         session(channel(i)),
                         packet(72, channel(i), light),
                         chunk(channel(i), new byte[100 << 10], false)));
+    }
+
+    private static void oversized(Target target) throws Exception {
+        byte[] body = new byte[3 * LARGEST_BYTES];
+        byte[] send = packet(71, SESSION, body.length + 13, body, head("skipped", BYTES, ANYCAST), false, -1L);
+        assertThat(flood(target, LOGIN, 4, i -> send)).isEmpty();
     }
 
     private static void credit(Target target) throws Exception {
