@@ -102,7 +102,9 @@ final class CoreSocket extends StreamSocket {
 
     private void onPing(Request.Ping ping) {
         long wantedMs = ping.timeToLiveMs();
-        timeToLiveMs = wantedMs < 0 ? 0 : (int) Math.min(Integer.MAX_VALUE - LATE_PING_MS, Math.max(MIN_TIME_TO_LIVE_MS, wantedMs));
+        timeToLiveMs = wantedMs < 0
+                ? 0
+                : (int) Math.min(Integer.MAX_VALUE - LATE_PING_MS, Math.max(MIN_TIME_TO_LIVE_MS, wantedMs));
         watchSilence();
         write(PINGS, new Response.Ping(wantedMs));
         if (client != null) {

@@ -52,6 +52,7 @@ import org.slf4j.LoggerFactory;
 @Tag("slow")
 class BadInputTest extends CoreFixture {
     private static final int MAX_MESSAGE_BYTES = 4 << 20;
+    private static final Map<String, Object> ANYCAST = Map.of("_AMQ_ROUTING_TYPE", (byte) 1);
     private static final long LONG_LIFE_MS = 3_600_000;
 
     private final Logger logger = (Logger) LoggerFactory.getLogger("io.corduroy");
@@ -135,7 +136,7 @@ class BadInputTest extends CoreFixture {
     }
 
     Stream<Arguments> onlyTheRequestFails() {
-        byte[] compressed = head("q", BYTES, Map.of("_AMQ_LARGE_COMPRESSED", true));
+        byte[] compressed = head("q", BYTES, Map.of("_AMQ_LARGE_COMPRESSED", true, "_AMQ_ROUTING_TYPE", (byte) 1));
         byte[] half = chunk(SESSION, new byte[MAX_MESSAGE_BYTES / 2], false);
         byte[] last = chunk(SESSION, new byte[1], true);
         return Stream.of(
@@ -149,9 +150,12 @@ class BadInputTest extends CoreFixture {
                         "gateway.max-message-size",
                         join(packet(72, SESSION, head("q", BYTES, Map.of())), half, half, last)),
                 arguments("beginning of its body is missing", last),
-                arguments("empty name", CorePackets.send(SESSION, head("q", BYTES, Map.of("", 1)), new byte[0])),
-                arguments("Core bridge", CorePackets.send(SESSION, head("q", 7, Map.of()), new byte[0])),
-                arguments("name", CorePackets.send(SESSION, head("", BYTES, Map.of()), new byte[0])),
+                arguments(
+                        "empty name",
+                        CorePackets.send(
+                                SESSION, head("q", BYTES, Map.of("", 1, "_AMQ_ROUTING_TYPE", (byte) 1)), new byte[0])),
+                arguments("Core bridge", CorePackets.send(SESSION, head("q", 7, ANYCAST), new byte[0])),
+                arguments("name", CorePackets.send(SESSION, head("", BYTES, ANYCAST), new byte[0])),
                 arguments("does not exist", CorePackets.createConsumer(SESSION, 1, "missing", "", false)),
                 arguments("selector", CorePackets.createQueue(SESSION, "topic", "s", "a = (", 0, false)),
                 arguments("no longer assigned", packet(41, SESSION, 1L, 1L, true)));
@@ -164,7 +168,7 @@ class BadInputTest extends CoreFixture {
 
         assertThat(client.call(input).error()).contains(error);
 
-        client.must(CorePackets.send(SESSION, head(name, BYTES, Map.of()), new byte[1]));
+        client.must(CorePackets.send(SESSION, head(name, BYTES, ANYCAST), new byte[1]));
     }
 
     /** Only that packet ends the calls of a client that is closing its connection just then. */

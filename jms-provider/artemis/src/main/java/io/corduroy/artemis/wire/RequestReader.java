@@ -32,7 +32,8 @@ public final class RequestReader {
             throw new MalformedFrameException("a packet has " + lengthBytes + " bytes; see gateway.max-message-size");
         }
         boolean last = bytesAfterBody > 1 + in.remaining(); // only the last chunk has the size of the plain body
-        return new Request.Packet(channel, new Request.Oversized(type == 73, type == 71 || last, in.readBoolean(), in.readLong()));
+        return new Request.Packet(
+                channel, new Request.Oversized(type == 73, type == 71 || last, in.readBoolean(), in.readLong()));
     }
 
     private static Request read(byte type, WireInput in) throws MalformedFrameException {
