@@ -4,6 +4,7 @@ import io.corduroy.artemis.message.CoreNames;
 import io.corduroy.artemis.wire.Routing;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Nothing;
+import io.corduroy.client.engine.routing.TemporaryNames;
 import io.corduroy.gateway.Gateway;
 import io.corduroy.gateway.Lookups;
 import io.corduroy.gateway.Tally;
@@ -206,6 +207,9 @@ final class Addresses {
                 present = earlier;
                 present.readCount = result.readCount;
                 remember(address, present);
+            } else if (!result.exists() && TemporaryNames.isGenerated(address)) { // its owner has left
+                Kind kind = routing == Routing.MULTICAST ? Kind.TEMPORARY_TOPIC : Kind.TEMPORARY_QUEUE;
+                present = Found.of(CoreNames.of(kind, address));
             }
             if (routing == Routing.UNSTATED
                     && present.queue != null
@@ -220,7 +224,10 @@ final class Addresses {
         });
         Completion<Found> held = cached(address).isPresent() ? found : client.socket.holdingSend(found);
         find(address, held.after(result -> {
-            if (result.exists() || earlier != null || routing != Routing.UNSTATED) {
+            if (result.exists()
+                    || earlier != null
+                    || routing != Routing.UNSTATED
+                    || TemporaryNames.isGenerated(address)) {
                 held.onDone(result);
                 return;
             }
@@ -241,9 +248,7 @@ final class Addresses {
      */
     private void chooseFor(String address, Completion<Kind> completion) {
         Gateway gateway = client.socket.gateway;
-        if (CoreNames.isOnlyUuid(address)) {
-            completion.onDone(Kind.TEMPORARY_QUEUE);
-        } else if (SYNTAX.matcher(address).find() || gateway.isQueueByRule(address)) {
+        if (SYNTAX.matcher(address).find() || gateway.isQueueByRule(address)) {
             completion.onDone(Kind.QUEUE);
         } else if (gateway.isTopicIfNew(address)) {
             completion.onDone(Kind.TOPIC);

@@ -16,7 +16,6 @@ import io.corduroy.client.engine.Nothing;
 import io.corduroy.gateway.OutboundMessage;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationName.Kind;
-import io.corduroy.protocol.ErrorCode;
 import io.corduroy.transport.MalformedFrameException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -84,13 +83,7 @@ record Management(CoreSession session, Consumer<OutboundMessage> replier) {
                     "use the corduroy command, the HTTP API or Jolokia"));
             return;
         }
-        Completion<Nothing> created = Completion.of(completion::onDone, failure -> {
-            if (failure.code() == ErrorCode.DESTINATION_CONFLICT) {
-                completion.onDone(Nothing.NOTHING);
-            } else {
-                completion.onFailed(failure);
-            }
-        });
+        Completion<Nothing> created = Queues.ignoringConflict(completion);
         try {
             Map<String, String> arguments = argumentsOf(request.body(), createsQueue);
             String address = arguments.getOrDefault("address", arguments.getOrDefault("name", ""));

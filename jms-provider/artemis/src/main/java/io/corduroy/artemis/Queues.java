@@ -14,6 +14,7 @@ import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationName.Kind;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.routing.TopicPattern;
+import io.corduroy.protocol.routing.VirtualQueue;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * subscription may share a name here.
  *
  * <p>A JMS client is therefore never told that an address has its queue. It then creates the queue right before each consumer,
- * and that request states the kind. Any other name is a subscription, if there is one.
+ * and that request states the kind, unless only a subscription has the name. Any other name is a subscription, if there is one.
  */
 final class Queues {
     private final CoreClient client;
@@ -213,8 +214,19 @@ final class Queues {
         } else if (request.automatic()) {
             client.connection().resolve(topic, completion);
         } else {
-            client.connection().create(topic, completion);
+            client.connection().create(topic, ignoringConflict(completion));
         }
+    }
+
+    /** For a creation that may be repeated. */
+    static Completion<Nothing> ignoringConflict(Completion<Nothing> completion) {
+        return Completion.of(completion::onDone, failure -> {
+            if (failure.code() == ErrorCode.DESTINATION_CONFLICT) {
+                completion.onDone(Nothing.NOTHING);
+            } else {
+                completion.onFailed(failure);
+            }
+        });
     }
 
     void create(Request.CreateQueue request, Completion<Nothing> completion) {
@@ -258,7 +270,10 @@ final class Queues {
                 .cached(queue)
                 .map(found -> found.queue)
                 .orElseGet(() -> CoreNames.of(Kind.QUEUE, queue));
-        if (!queue.equals(request.address())) {
+        boolean isOfVirtualTopic = VirtualQueue.of(queue)
+                .filter(virtual -> virtual.isOf(request.address()))
+                .isPresent();
+        if (!queue.equals(request.address()) && !isOfVirtualTopic) {
             completion.onFailed(Errors.unsupported(
                     "the anycast queue \"" + queue + "\" on the address \"" + request.address() + '"',
                     "send to the queue's own name, or use a multicast address"));
@@ -271,6 +286,10 @@ final class Queues {
             created = source;
             if (request.options().equals("exclusive=true")) {
                 createExclusive(name, request.automatic(), completion);
+            } else if (request.automatic()
+                    && request.awaited()
+                    && request.options().isEmpty()) {
+                createUnlessMulticast(name, completion);
             } else if (request.automatic() || !request.options().isEmpty()) {
                 client.connection().resolve(source.target().name(), completion);
             } else {
@@ -279,15 +298,28 @@ final class Queues {
         }
     }
 
-    /** As on Artemis, a queue that exists keeps its settings. */
-    private void createExclusive(DestinationName name, boolean automatic, Completion<Nothing> completion) {
-        Completion<Nothing> made = Completion.of(completion::onDone, failure -> {
-            if (automatic && failure.code() == ErrorCode.DESTINATION_CONFLICT) {
+    /** A JMS client creates the queue that it is about to read, and Artemis then lets it read a multicast queue of that name. */
+    private void createUnlessMulticast(DestinationName name, Completion<Nothing> completion) {
+        Completion<Optional<Source>> multicast = completion.after(found -> {
+            if (found.isPresent()) {
+                created = found.get();
                 completion.onDone(Nothing.NOTHING);
             } else {
-                completion.onFailed(failure);
+                client.connection().resolve(name, completion);
             }
         });
+        client.addresses.find(name.name(), multicast.after(found -> {
+            if (found.queue == null) {
+                subscriptions.find(name.name(), multicast);
+            } else {
+                multicast.onDone(Optional.empty());
+            }
+        }));
+    }
+
+    /** As on Artemis, a queue that exists keeps its settings. */
+    private void createExclusive(DestinationName name, boolean automatic, Completion<Nothing> completion) {
+        Completion<Nothing> made = automatic ? ignoringConflict(completion) : completion;
         client.addresses.find(name.name(), made.after(found -> {
             if (automatic && found.queue != null) {
                 made.onDone(Nothing.NOTHING);

@@ -15,9 +15,12 @@ import jakarta.jms.MessageConsumer;
 import jakarta.jms.MessageProducer;
 import jakarta.jms.Session;
 import jakarta.jms.TemporaryQueue;
+import jakarta.jms.TemporaryTopic;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import org.apache.activemq.artemis.api.core.ActiveMQException;
 import org.apache.activemq.artemis.api.core.QueueConfiguration;
@@ -30,6 +33,7 @@ import org.apache.activemq.artemis.core.remoting.impl.netty.NettyConnection;
 import org.apache.activemq.artemis.jms.client.ActiveMQConnection;
 import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
 import org.apache.activemq.artemis.jms.client.ActiveMQSession;
+import org.apache.activemq.artemis.jms.client.ActiveMQTemporaryQueue;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -129,6 +133,103 @@ class AddressesTest extends CoreFixture {
         assertThat(available(requester.createConsumer(present))).containsExactly("reply");
         assertThat(departed).filteredOn(this::exists).hasSize(Temporaries.MAX_REPLACED);
         assertThat(rest()).hasSize(1 + departed.size());
+    }
+
+    @Test
+    void lateRepliesToMoreCallersThanAreRememberedLeaveNoQueue() throws JMSException {
+        Connection callers = connect("");
+        Session asking = callers.createSession();
+        Session serving = session();
+        Map<TemporaryQueue, MessageProducer> reports = new LinkedHashMap<>();
+        while (reports.size() < Addresses.REMEMBERED + 10) {
+            TemporaryQueue replies = asking.createTemporaryQueue();
+            reports.put(replies, serving.createProducer(new ActiveMQTemporaryQueue(replies.getQueueName(), null)));
+        }
+        for (TemporaryQueue each : reports.keySet()) {
+            each.delete();
+        }
+
+        for (MessageProducer each : reports.values()) {
+            each.send(serving.createTextMessage("late"));
+        }
+
+        assertThat(reports.keySet()).noneMatch(this::exists);
+    }
+
+    @Test
+    void theNameOfATemporaryDestinationReachesItFromAnotherProtocol() throws JMSException {
+        Session caller = session();
+        TemporaryQueue queue = caller.createTemporaryQueue();
+        TemporaryTopic topic = caller.createTemporaryTopic();
+        MessageConsumer subscriber = caller.createConsumer(topic);
+        Session service = ours("").createSession();
+
+        send(service, service.createQueue(queue.getQueueName()), "a");
+        send(service, service.createQueue("ID:" + queue.getQueueName() + ":0"), "b");
+        send(service, service.createTopic(topic.getTopicName()), "c");
+
+        assertThat(available(caller.createConsumer(queue))).containsExactly("a", "b");
+        assertThat(available(subscriber)).containsExactly("c");
+    }
+
+    @Test
+    void aLastingQueueMayHaveAUuidAsItsName() throws JMSException {
+        name = UUID.randomUUID().toString();
+        Session plain = ours("").createSession();
+
+        send(plain, plain.createQueue(name), "a");
+        send("b");
+
+        assertThat(rest()).containsExactly("a", "b");
+    }
+
+    @Test
+    void aMulticastQueueIsReadByItsBareName() throws Exception {
+        coreSession()
+                .createQueue(
+                        QueueConfiguration.of(name).setAddress(name + "-topic").setRoutingType(RoutingType.MULTICAST));
+        Connection connection = connect("reconnectAttempts=-1&retryInterval=10");
+        MessageConsumer consumer = connection.createSession().createConsumer(queue());
+        Session publisher = session();
+
+        reconnect(connection);
+        send(publisher, publisher.createTopic(name + "-topic"), "a");
+
+        assertThat(administer(AdminVerb.QUEUE_LIST, Map.of("pattern", name))).isEmpty();
+        assertThat(next(consumer).getBody(String.class)).isEqualTo("a");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aConsumerQueueMayHaveItsVirtualTopicInFront(boolean overCore) throws JMSException {
+        String topic = "VirtualTopic." + name;
+        Session session = overCore ? session() : ours("").createSession();
+        MessageConsumer consumer = session.createConsumer(session.createQueue(topic + "::Consumer.billing." + topic));
+
+        send(session, session.createTopic(topic), "a");
+
+        assertThat(show(next(consumer))).isEqualTo("a");
+    }
+
+    @Test
+    void anAddressCanBeDeclaredAtEveryStart() throws Exception {
+        coreSession().createAddress(SimpleString.of(name), RoutingType.MULTICAST, false);
+        coreSession().createAddress(SimpleString.of(name), RoutingType.MULTICAST, false);
+
+        assertThat(administer(AdminVerb.TOPIC_LIST, Map.of("pattern", name))).hasSize(1);
+    }
+
+    @Test
+    void aQualifiedSubscriberThatSelectsAHeaderResumesAfterAReconnect() throws Exception {
+        Connection connection = connect("reconnectAttempts=-1&retryInterval=10");
+        Session session = connection.createSession();
+        MessageConsumer consumer = session.createConsumer(session.createTopic(name + "::" + name), "JMSPriority > 3");
+        Session publisher = session();
+
+        reconnect(connection);
+        send(publisher, publisher.createTopic(name), "a");
+
+        assertThat(next(consumer).getBody(String.class)).isEqualTo("a");
     }
 
     private void request(Session session, Destination replyTo) throws JMSException {

@@ -3,7 +3,6 @@ package io.corduroy.gateway;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.routing.Names;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.SubscriptionSpec;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -27,19 +26,7 @@ public final class Lookups {
 
     /** Whether a destination is stored under exactly this name. */
     public void exists(DestinationName name, Completion<Boolean> completion) {
-        lookUp(completion, done -> {
-            if (!name.kind().isTemporary()) {
-                host.names.exists(name, done);
-                return;
-            }
-            host.engine.openDestination(name, false, Completion.of(partition -> done.onDone(true), failure -> {
-                if (failure.code() == ErrorCode.DESTINATION_UNKNOWN || failure.code() == ErrorCode.NOT_AUTHORIZED) {
-                    done.onDone(false);
-                } else {
-                    done.onFailed(failure);
-                }
-            }));
-        });
+        lookUp(completion, done -> host.names.exists(name, done));
     }
 
     /** Whether a wildcard has been subscribed to that matches a topic. */

@@ -1,62 +1,39 @@
 package io.corduroy.artemis.message;
 
-import io.corduroy.client.engine.routing.NameText;
+import io.corduroy.client.engine.routing.TemporaryNames;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationName.Kind;
 import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.routing.TopicPattern;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Converts between addresses and destinations. Core does not say that an address is temporary, but every client puts a UUID or
- * {@code ID:} into such a name. Names that begin with a UUID are reserved, so Core's are stored as {@code ID:address:0}, which
- * Classic's client can parse too.
- */
+/** Converts between addresses and destinations. Core does not say that an address is temporary; see {@link TemporaryNames}. */
 public final class CoreNames {
-    private static final Pattern UUID_TEXT = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
-    private static final String PREFIX = "ID:";
-    private static final String SUFFIX = ":0";
-
     private CoreNames() {}
 
     /** Whether a temporary destination of any protocol can have this address. */
     public static boolean mayBeTemporary(String address) {
-        return address.startsWith(PREFIX) || UUID_TEXT.matcher(address).find();
-    }
-
-    /** Whether this address is what a JMS client makes up for a temporary destination. */
-    public static boolean isOnlyUuid(String address) {
-        return UUID_TEXT.matcher(address).matches();
+        return TemporaryNames.mayBeTemporary(address);
     }
 
     /** Whether a Core client may create a temporary destination with this address. */
     public static boolean isOwnTemporary(String address) {
-        return mayBeTemporary(address) && !isOfOtherProtocol(address);
-    }
-
-    private static boolean isOfOtherProtocol(String address) {
-        return address.startsWith(PREFIX) || NameText.queue(address).kind().isTemporary();
+        return mayBeTemporary(address) && !TemporaryNames.isStoredForm(address);
     }
 
     /** The destination of a kind. */
     public static DestinationName of(Kind kind, String address) {
-        return new DestinationName(
-                kind, kind.isTemporary() && !isOfOtherProtocol(address) ? PREFIX + address + SUFFIX : address);
+        return kind.isTemporary() ? TemporaryNames.stored(kind, address) : new DestinationName(kind, address);
     }
 
     /** The reverse of {@link #of}; the pattern for a wildcard topic. */
     public static String addressOf(DestinationName destination) {
         String name = destination.name();
-        return destination.kind().isTemporary() && isWrapped(name)
-                ? name.substring(PREFIX.length(), name.length() - SUFFIX.length())
+        return destination.kind().isTemporary()
+                ? TemporaryNames.shown(name)
                 : TopicPattern.of(destination).map(TopicPattern::toString).orElse(name);
-    }
-
-    private static boolean isWrapped(String name) {
-        return name.startsWith(PREFIX) && name.endsWith(SUFFIX) && name.length() > PREFIX.length() + SUFFIX.length();
     }
 
     /** Reads a JMSReplyTo. Without a scheme, it has the prefixes of Artemis 1 or is a queue. */

@@ -44,6 +44,11 @@ public record VirtualQueue(DestinationName queue, DestinationName topic) {
         return subscription.clientId().equals(CLIENT_ID) ? of(subscription.name()) : Optional.empty();
     }
 
+    /** Whether its name ends with this virtual topic or pattern, as in {@code TOPIC::Consumer.NAME.TOPIC}. */
+    public boolean isOf(String address) {
+        return topic.name().equals(address) || topic.name().equals(TopicPattern.PREFIX + address);
+    }
+
     /** The subscription that feeds the queue. */
     public SubscriptionSpec binding() {
         return new SubscriptionSpec(SubscriptionSpec.Kind.SHARED_DURABLE, CLIENT_ID, queue.name(), false);

@@ -38,8 +38,8 @@ final class BareNames {
         }));
     }
 
-    /** Any other name, such as {@code a::b}, can lead to an existing queue that is stored under a part of it. */
+    /** Any other name, such as {@code a::b}, can lead to an existing queue that is stored under another name. */
     private static boolean isPlain(DestinationName name) {
-        return !ForeignName.isForeign(name) && !StreamOptions.areIn(name);
+        return !ForeignName.isForeign(name) && !StreamOptions.areIn(name) && !TemporaryNames.isGenerated(name.name());
     }
 }

@@ -31,15 +31,38 @@ final class BrokerCatalog {
     }
 
     void exists(DestinationName name, Completion<Boolean> completion) {
+        if (name.kind().isTemporary()) {
+            temporaryExists(name, completion);
+            return;
+        }
+        listNamed(name, completion.after(rows -> completion.onDone(!rows.isEmpty())));
+    }
+
+    /** A listing also shows the temporary destination of a name. */
+    void existsAsLasting(DestinationName name, Completion<Boolean> completion) {
+        listNamed(
+                name,
+                completion.after(rows -> completion.onDone(rows.stream()
+                        .anyMatch(row -> !cell(row, AdminColumn.KIND).startsWith("temporary")))));
+    }
+
+    private void listNamed(DestinationName name, Completion<List<Map<String, String>>> completion) {
         AdminVerb verb = name.kind().isQueue() ? AdminVerb.QUEUE_LIST : AdminVerb.TOPIC_LIST;
         calls.<Integer>read(
                 engine -> engine.partitionOfName(name.name()),
-                completion.after(home -> list(
-                        home,
-                        verb,
-                        AdminColumn.NAME,
-                        name.name(),
-                        completion.after(rows -> completion.onDone(!rows.isEmpty())))));
+                completion.after(home -> list(home, verb, AdminColumn.NAME, name.name(), completion)));
+    }
+
+    private void temporaryExists(DestinationName name, Completion<Boolean> completion) {
+        calls.<Integer>callInterruptibly(
+                (engine, reply) -> engine.openDestination(name, false, reply),
+                Completion.of(partition -> completion.onDone(true), failure -> {
+                    if (failure.code() == ErrorCode.DESTINATION_UNKNOWN || failure.code() == ErrorCode.NOT_AUTHORIZED) {
+                        completion.onDone(false);
+                    } else {
+                        completion.onFailed(failure);
+                    }
+                }));
     }
 
     /** The rows of {@code queue list}, over all partitions. */

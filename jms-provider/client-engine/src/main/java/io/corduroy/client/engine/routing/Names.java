@@ -90,7 +90,7 @@ public final class Names {
         }
     }
 
-    /** Whether the user may see a permanent destination that is stored under exactly this name. */
+    /** Whether the user may see a destination that is stored under exactly this name. */
     public void exists(DestinationName name, Completion<Boolean> completion) {
         catalog.exists(name, completion);
     }
@@ -149,7 +149,16 @@ public final class Names {
     }
 
     private boolean needsResolving(DestinationName name) {
-        return StreamOptions.areIn(name) || literals.interprets(name);
+        return StreamOptions.areIn(name) || literals.interprets(name) || mayMeanTemporary(name);
+    }
+
+    /** Corduroy's client sends to a name that only contains a UUID without a lookup, as to any other. */
+    private boolean mayMeanTemporary(DestinationName name) {
+        return rules.interprets()
+                && !name.kind().isTemporary()
+                && (rules.trusted()
+                        ? TemporaryNames.isGenerated(name.name())
+                        : TemporaryNames.mayBeTemporary(name.name()));
     }
 
     /** Yields the destinations that a send goes to, at least one. */
@@ -167,10 +176,17 @@ public final class Names {
                 completion.onDone(known);
                 return;
             }
-            producers.resolve(written, advised.after(targets -> {
-                producerTargets.add(written, targets);
+            Completion<List<DestinationName>> resolved = advised.after(targets -> {
+                if (targets.size() > 1 || !targets.get(0).kind().isTemporary()) { // a queue may take over that name
+                    producerTargets.add(written, targets);
+                }
                 completion.onDone(targets);
-            }));
+            });
+            if (StreamOptions.areIn(written) || literals.interprets(written)) {
+                producers.resolve(written, resolved);
+            } else {
+                producers.resolveTemporary(written, resolved);
+            }
         });
     }
 

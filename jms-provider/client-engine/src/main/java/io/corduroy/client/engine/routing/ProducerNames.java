@@ -6,11 +6,12 @@ import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
 import io.corduroy.client.engine.Iteration;
 import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.DestinationName.Kind;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.WireFeature;
 import java.util.List;
 
-/** Decides where a send goes if its name has stream options or the syntax of Classic or Artemis. */
+/** Decides where a send goes if its name has stream options or the syntax of Classic or Artemis, or may be a temporary one. */
 record ProducerNames(BrokerCatalog catalog, LiteralNames literals, QualifiedNames qualified, VirtualBindings bindings) {
     void resolve(DestinationName written, Completion<List<DestinationName>> completion) {
         literals.isStored(written, checking(completion, stored -> {
@@ -20,6 +21,20 @@ record ProducerNames(BrokerCatalog catalog, LiteralNames literals, QualifiedName
                 requireStream(StreamOptions.forProducer(written), completion);
             } else {
                 interpret(ForeignName.parse(written, literals.rules().syntax()), completion);
+            }
+        }));
+    }
+
+    /** A name that was passed on as text has lost its kind. It means the temporary destination, unless a lasting one has it. */
+    void resolveTemporary(DestinationName written, Completion<List<DestinationName>> completion) {
+        DestinationName temporary = TemporaryNames.stored(
+                written.kind().isQueue() ? Kind.TEMPORARY_QUEUE : Kind.TEMPORARY_TOPIC, written.name());
+        catalog.existsAsLasting(written, completion.after(lasting -> {
+            if (lasting || temporary.name().length() > DestinationName.MAX_NAME_LENGTH) {
+                completion.onDone(List.of(written));
+            } else {
+                catalog.exists(
+                        temporary, completion.after(found -> completion.onDone(List.of(found ? temporary : written))));
             }
         }));
     }

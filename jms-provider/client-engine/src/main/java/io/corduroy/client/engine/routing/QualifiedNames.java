@@ -57,7 +57,9 @@ final class QualifiedNames {
             return;
         }
         existingSubscription(name, checking(completion, existing -> {
-            if (existing.isEmpty() && name.first().kind().isQueue()) {
+            if (existing.isEmpty() && isOfVirtualTopic(name)) {
+                completion.onDone(requested.on(name.first()));
+            } else if (existing.isEmpty() && name.first().kind().isQueue()) {
                 catalog.exists(
                         name.first(),
                         checking(completion, exists -> completion.onDone(requested.on(anycastQueue(name, exists)))));
@@ -102,6 +104,12 @@ final class QualifiedNames {
     private static boolean isOwnAddress(ForeignName name) {
         return name.first().kind().isQueue()
                 && name.address().equals(name.first().name());
+    }
+
+    private static boolean isOfVirtualTopic(ForeignName name) {
+        return ForeignName.virtualQueue(name.first())
+                .filter(virtual -> virtual.isOf(name.address()))
+                .isPresent();
     }
 
     private static DestinationName anycastQueue(ForeignName name, boolean exists) throws InvalidNameException {
