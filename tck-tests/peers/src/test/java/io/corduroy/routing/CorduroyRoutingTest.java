@@ -227,6 +227,17 @@ class CorduroyRoutingTest extends BrokerFixture implements ClassicCases, Artemis
         assertThat(calls).containsExactly(message);
     }
 
+    /** Artemis creates the queues, so that {@code Orders::created} and {@code Users::created} become one without an error. */
+    @Test
+    @Override
+    public void aQualifiedSendReachesOnlyItsQueue() throws Exception {
+        assertThatThrownBy(() -> client.send("q:$::$a", "a")).isInstanceOf(InvalidDestinationException.class);
+        client.consumer("q:$a").close();
+        client.consumer("q:$b").close();
+
+        ArtemisCases.super.aQualifiedSendReachesOnlyItsQueue();
+    }
+
     @Test
     void unsupportedFormsAreRefusedAndCreateNothing() throws Exception {
         for (String name : List.of(
