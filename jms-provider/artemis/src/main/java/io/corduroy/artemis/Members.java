@@ -7,6 +7,7 @@ import java.util.BitSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
@@ -78,7 +79,7 @@ final class Members {
     }
 
     private Response.Member entryOf(
-            int number, TreeMap<Integer, Response.Connector> live, long event, int clientVersion) {
+            int number, NavigableMap<Integer, Response.Connector> live, long event, int clientVersion) {
         int first = Objects.requireNonNullElse(live.ceilingKey(number), live.firstKey());
         int next = Objects.requireNonNullElse(live.higherKey(first), live.firstKey());
         return new Response.Member(
