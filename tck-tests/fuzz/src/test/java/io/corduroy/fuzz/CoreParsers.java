@@ -88,8 +88,8 @@ final class CoreParsers {
         EncodedMessage head = EncodedMessage.of(encoded);
         head.validate();
         Delivery delivery = new Delivery(1, 1, 4, 1, 1, 1, 1, 1, 1, 0, 0, 0, 0, Origin.HERE, encoded);
-        WireMessage delivered =
-                Messages.toWire(new InboundMessage(delivery, head, head.body(), QUEUE), 1, 4 * MAX_BYTES);
+        InboundMessage inbound = new InboundMessage(delivery, head, head.body(), QUEUE);
+        WireMessage delivered = Messages.toWire(inbound, 1, 4 * MAX_BYTES, true).message();
         assertThat(new Response.Packet(SESSION, new Response.Deliver(0, 1, delivered))
                         .encode()
                         .remaining())
