@@ -16,6 +16,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,6 +31,7 @@ import org.apache.activemq.artemis.core.protocol.core.impl.wireformat.SessionRec
 import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -150,6 +152,21 @@ class WaitsTest extends CoreFixture {
         assertThat(arrivedBytes.get()).isLessThan(1_500_000);
         assertThat(first.getBody(byte[].class)).isEqualTo(body);
         assertThat(next(consumer).getBody(byte[].class)).isEqualTo(body);
+    }
+
+    @Test
+    void withoutATemporaryDirectoryALargeBodyStaysInTheHeap(@TempDir Path directory) throws JMSException {
+        byte[] body = body(1, 4_000_000);
+        String usual = System.getProperty("java.io.tmpdir");
+        System.setProperty("java.io.tmpdir", directory.resolve("missing").toString());
+        try {
+            upload(session(), new ByteArrayInputStream(body));
+
+            assertThat(next(session().createConsumer(queue())).getBody(byte[].class))
+                    .isEqualTo(body);
+        } finally {
+            System.setProperty("java.io.tmpdir", usual);
+        }
     }
 
     @Test
