@@ -170,7 +170,9 @@ final class Addresses {
     /** The destinations that a send to an address may go to, whatever its routing type. */
     void findTargets(String address, Completion<List<DestinationName>> completion) {
         find(address, completion.after(found -> {
-            boolean isInterpreted = !found.exists() && SYNTAX.matcher(address).find();
+            boolean isInterpreted = !found.exists()
+                    && address.length() <= DestinationName.MAX_NAME_LENGTH
+                    && SYNTAX.matcher(address).find();
             completion.onDone(
                     isInterpreted
                             ? List.of(CoreNames.of(Kind.QUEUE, address), CoreNames.of(Kind.TOPIC, address))
