@@ -98,6 +98,19 @@ class AsSentTest extends CoreFixture {
     }
 
     @Test
+    void aJmsReplyToABareAddressReachesTheQueue() throws Exception {
+        ClientSession caller = coreSession();
+        caller.createQueue(QueueConfiguration.of(name).setRoutingType(RoutingType.ANYCAST));
+        caller.createQueue(QueueConfiguration.of(name + ".replies").setRoutingType(RoutingType.ANYCAST));
+        caller.createProducer(name).send(caller.createMessage(true).putStringProperty("JMSReplyTo", name + ".replies"));
+        Session service = session();
+
+        send(service, next(service.createConsumer(queue())).getJMSReplyTo(), "reply");
+
+        assertThat(caller.createConsumer(name + ".replies").receive(WAIT_MS)).isNotNull();
+    }
+
+    @Test
     void aDeadLetterNamesItsOriginalAndCanBeSentToAnAddressOfEitherKind() throws Exception {
         Message sent = deadLetter(session());
 

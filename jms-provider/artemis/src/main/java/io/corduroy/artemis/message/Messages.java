@@ -194,8 +194,11 @@ public final class Messages {
     private static Map<String, @Nullable Object> propertiesOf(InboundMessage message, Extras extras, boolean ofJms) {
         EncodedMessage head = message.head();
         Map<String, @Nullable Object> properties = message.properties();
-        head.replyTo().ifPresent(to -> properties.put(REPLY_TO, CoreNames.replyOf(to)));
         extras.addPropertiesTo(properties);
+        // The JMS client takes an address without a scheme for a topic, so its reply would miss the queue.
+        if (ofJms || !properties.containsKey(REPLY_TO)) {
+            head.replyTo().ifPresent(to -> properties.put(REPLY_TO, CoreNames.replyOf(to)));
+        }
         // Another protocol's sender must not give the client instructions, or pose as a user.
         properties.remove(MARKER);
         properties.remove(COMPRESSED);
