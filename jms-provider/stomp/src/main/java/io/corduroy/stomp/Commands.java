@@ -63,6 +63,7 @@ final class Commands {
     private void send(StompFrame frame) throws MalformedFrameException {
         Work work = workOf(frame);
         OutboundMessage message = Messages.toGateway(frame, destinations, socket.hasBareNames());
+        message.persistent |= socket.forcePersistent;
         boolean isReply = work == null && message.destination.kind().isTemporary();
         Completion<Nothing> receipt = receipts.of(frame);
         sender.send(message, work == null ? null : work.transaction(), Completion.of(receipt::onDone, failure -> {

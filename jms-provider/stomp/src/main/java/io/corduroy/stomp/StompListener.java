@@ -20,7 +20,8 @@ public final class StompListener implements StreamService {
 
     @Override
     public Function<Link<ByteBuffer>, LinkHandler<ByteBuffer>> sockets(Gateway gateway) {
+        boolean forcePersistent = gateway.config().get(GatewaySettings.STOMP_FORCE_PERSISTENT);
         int idleTimeoutMs = Math.toIntExact(gateway.config().get(GatewaySettings.STOMP_IDLE_TIMEOUT));
-        return link -> new StompSocket(gateway, link, idleTimeoutMs);
+        return link -> new StompSocket(gateway, link, forcePersistent, idleTimeoutMs);
     }
 }

@@ -33,13 +33,15 @@ final class StompSocket extends StreamSocket {
     private static final String SERVER = "Corduroy (ActiveMQ-compatible)";
 
     private final int idleTimeoutMs;
+    final boolean forcePersistent;
     Version version = Version.V1_0;
 
     private StompParser parser = new StompParser();
     private @Nullable Commands commands;
 
-    StompSocket(Gateway gateway, Link<ByteBuffer> link, int idleTimeoutMs) {
+    StompSocket(Gateway gateway, Link<ByteBuffer> link, boolean forcePersistent, int idleTimeoutMs) {
         super(gateway, link);
+        this.forcePersistent = forcePersistent;
         this.idleTimeoutMs = idleTimeoutMs;
     }
 

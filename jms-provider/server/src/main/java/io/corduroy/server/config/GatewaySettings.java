@@ -44,6 +44,12 @@ public final class GatewaySettings {
             List.of(),
             "Serve STOMP clients at these addresses, with TLS if tls.enabled is set. Empty: off.");
 
+    public static final Setting<Boolean> STOMP_FORCE_PERSISTENT = Setting.of(
+            "stomp.force-persistent",
+            ValueType.flag(),
+            false,
+            "Store every STOMP message as persistent, even one with the header persistent:false.");
+
     public static final Setting<Long> STOMP_IDLE_TIMEOUT = Setting.of(
             "stomp.idle-timeout",
             ValueType.durationMs("0", "1d"),

@@ -516,6 +516,7 @@ public final class Settings {
             GatewaySettings.AMQP_FORCE_DURABLE,
             GatewaySettings.AMQP_IDLE_TIMEOUT,
             GatewaySettings.STOMP_ADDRESS,
+            GatewaySettings.STOMP_FORCE_PERSISTENT,
             GatewaySettings.STOMP_IDLE_TIMEOUT,
             GatewaySettings.ARTEMIS_ADDRESS,
             GatewaySettings.ARTEMIS_ADVERTISED,
