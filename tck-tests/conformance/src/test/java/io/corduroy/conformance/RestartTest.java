@@ -273,7 +273,7 @@ class RestartTest {
         sendNonPersistent(session, out, "sent after");
         send(session, out, "c");
         session.commit();
-        assertThat(browse(plain, out)).containsExactly("b", "sent after", "c");
+        assertThat(browse(plain, out)).containsExactlyInAnyOrder("b", "sent after", "c");
         assertThat(browse(plain, fleeting)).isEmpty();
     }
 

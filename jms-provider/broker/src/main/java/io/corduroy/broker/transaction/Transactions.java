@@ -360,8 +360,8 @@ public final class Transactions {
         }
         return Optional.of("the partition has " + draft.sends + " sends and " + draft.acknowledgments
                 + " acknowledgments of it, the client counts " + sends + " and " + acknowledgments
-                + (draft.sends < sends && earlier.get(draft.id) != null
-                        ? "; a restart or leader change has lost its NON_PERSISTENT sends, so retry the transaction"
+                + (draft.sends < sends
+                        ? "; a restart or leader change loses NON_PERSISTENT sends, so retry the transaction"
                         : ""));
     }
 
