@@ -23,13 +23,30 @@
         <dependency>
             <groupId>org.apache.artemis</groupId>
             <artifactId>artemis-server</artifactId>
-            <version>${artemis.version}</version>
+            <version>${artemis-amqp.version}</version>
             <scope>test</scope>
         </dependency>
         <dependency>
             <groupId>org.apache.artemis</groupId>
             <artifactId>artemis-jakarta-client</artifactId>
-            <version>${artemis.version}</version>
+            <version>${artemis-amqp.version}</version>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>org.apache.artemis</groupId>
+            <artifactId>artemis-amqp-protocol</artifactId>
+            <version>${artemis-amqp.version}</version>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>org.apache.artemis</groupId>
+            <artifactId>artemis-stomp-protocol</artifactId>
+            <version>${artemis-amqp.version}</version>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>org.apache.qpid</groupId>
+            <artifactId>qpid-jms-client</artifactId>
             <scope>test</scope>
         </dependency>
         <dependency>

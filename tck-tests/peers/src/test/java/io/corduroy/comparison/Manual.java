@@ -59,9 +59,9 @@ final class Manual {
                 : explains(result, "Classic", result.classic()) && explains(result, "Artemis", result.artemis());
     }
 
-    /** Whether a row covers a difference from Classic, whatever Artemis does. */
-    boolean explainsForClassic(String call, String corduroy, String classic) {
-        return explains(new Result(call, corduroy, classic, classic), "Classic", classic);
+    /** Whether a row covers a difference from the broker that heads its table, whatever another one does. */
+    synchronized boolean explainsFor(String peer, String call, String corduroy, String outcome) {
+        return explains(new Result(call, corduroy, outcome, outcome), peer, outcome);
     }
 
     private boolean explains(Result result, String peer, String outcome) {

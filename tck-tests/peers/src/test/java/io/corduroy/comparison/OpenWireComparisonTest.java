@@ -24,7 +24,7 @@ class OpenWireComparisonTest {
 
     private record Difference(Call call, String corduroy, String classic) {
         boolean isIn(Manual manual) {
-            return manual.explainsForClassic(call.name(), corduroy, classic);
+            return manual.explainsFor("Classic", call.name(), corduroy, classic);
         }
 
         @Override

@@ -7,8 +7,13 @@ import io.corduroy.transport.LocalPorts;
 import jakarta.jms.ConnectionFactory;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
+import org.apache.activemq.artemis.api.core.QueueConfiguration;
+import org.apache.activemq.artemis.api.core.RoutingType;
 import org.apache.activemq.artemis.api.core.SimpleString;
 import org.apache.activemq.artemis.core.config.impl.ConfigurationImpl;
 import org.apache.activemq.artemis.core.server.embedded.EmbeddedActiveMQ;
@@ -23,8 +28,14 @@ import org.apache.activemq.command.ActiveMQQueue;
 
 /** Starts each broker in memory, configured as {@link Broker} says and as docs/migration.md translates it. */
 public final class Brokers {
-    private record Running(int port, Function<String, ConnectionFactory> factories, AutoCloseable stop)
+    private record Running(
+            int port, Map<String, Integer> ports, Function<String, ConnectionFactory> factories, AutoCloseable stop)
             implements Broker {
+        @Override
+        public int portOf(String listener) {
+            return ports.getOrDefault(listener, port);
+        }
+
         @Override
         public ConnectionFactory factory(String url) {
             return factories.apply(url);
@@ -43,17 +54,22 @@ public final class Brokers {
     private Brokers() {}
 
     public static Broker corduroy() throws Exception {
-        return corduroy("listen.address", CorduroyConnectionFactory::new);
+        return corduroy(CorduroyConnectionFactory::new, "listen");
     }
 
     /** Corduroy with Classic's client. */
     public static Broker openWire() throws Exception {
-        return corduroy("openwire.address", org.apache.activemq.ActiveMQConnectionFactory::new);
+        return corduroy(org.apache.activemq.ActiveMQConnectionFactory::new, "openwire");
     }
 
-    private static Broker corduroy(String listener, Function<String, ConnectionFactory> factories) throws Exception {
-        int port = LocalPorts.reserve();
-        Node node = Node.start(NodeConfig.parse("rules", """
+    /** Corduroy for the clients of Artemis, Classic, Qpid and STOMP. */
+    public static Broker gateways() throws Exception {
+        return corduroy(ActiveMQConnectionFactory::new, "artemis", "openwire", "amqp", "stomp");
+    }
+
+    private static Broker corduroy(Function<String, ConnectionFactory> factories, String... listeners)
+            throws Exception {
+        NodeConfig config = NodeConfig.parse("rules", """
                 destinations:
                   rules:
                     - match: "queue:limited.*"
@@ -67,13 +83,24 @@ public final class Brokers {
                     - match: "queue:blocking.*"
                       max-bytes: 100KiB
                       overflow: block
+                    - match: "queue:once.*"
+                      max-deliveries: 1
+                      dead-letter-queue: dead
+                    - match: "queue:full.*"
+                      max-bytes: 300KiB
+                      overflow: reject
                 """)
                 .withAssignment("listen.address=127.0.0.1:0")
-                .withAssignment(listener + "=127.0.0.1:" + port)
                 .withAssignment("log.segment-size=8MiB")
-                .withAssignment("node.partitions=2"));
+                .withAssignment("node.partitions=2");
+        Map<String, Integer> ports = new HashMap<>();
+        for (String listener : listeners) {
+            ports.put(listener, LocalPorts.reserve());
+            config = config.withAssignment(listener + ".address=127.0.0.1:" + ports.get(listener));
+        }
+        Node node = Node.start(config);
         node.listen();
-        return new Running(port, factories, node);
+        return new Running(Objects.requireNonNull(ports.get(listeners[0])), ports, factories, node);
     }
 
     public static Broker classic(Path directory) throws Exception {
@@ -98,7 +125,7 @@ public final class Brokers {
         classic.setDataDirectoryFile(directory.toFile());
         classic.addConnector("tcp://127.0.0.1:" + port);
         classic.start();
-        return new Running(port, org.apache.activemq.ActiveMQConnectionFactory::new, classic::stop);
+        return new Running(port, Map.of(), org.apache.activemq.ActiveMQConnectionFactory::new, classic::stop);
     }
 
     public static Broker artemis(Path directory) throws Exception {
@@ -110,7 +137,16 @@ public final class Brokers {
                 .setPersistenceEnabled(false)
                 .setJMXManagementEnabled(false)
                 .setMessageExpiryScanPeriod(100)
+                .addQueueConfiguration(QueueConfiguration.of("dead").setRoutingType(RoutingType.ANYCAST))
                 .addAcceptorConfiguration("tcp", "tcp://127.0.0.1:" + port)
+                .addAddressSetting(
+                        "once.*",
+                        new AddressSettings().setMaxDeliveryAttempts(1).setDeadLetterAddress(SimpleString.of("dead")))
+                .addAddressSetting(
+                        "full.*",
+                        new AddressSettings()
+                                .setMaxSizeBytes(300 << 10)
+                                .setAddressFullMessagePolicy(AddressFullMessagePolicy.FAIL))
                 .addAddressSetting("ring.*", new AddressSettings().setDefaultRingSize(3))
                 .addAddressSetting(
                         "blocking.*",
@@ -126,6 +162,6 @@ public final class Brokers {
                                 .setExpiryAddress(SimpleString.of("expired")));
         EmbeddedActiveMQ artemis =
                 new EmbeddedActiveMQ().setConfiguration(configuration).start();
-        return new Running(port, ActiveMQConnectionFactory::new, artemis::stop);
+        return new Running(port, Map.of(), ActiveMQConnectionFactory::new, artemis::stop);
     }
 }

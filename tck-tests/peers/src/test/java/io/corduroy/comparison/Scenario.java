@@ -1,0 +1,103 @@
+package io.corduroy.comparison;
+
+import io.corduroy.comparison.Letter.Body;
+import io.corduroy.comparison.Letter.Correlation;
+import io.corduroy.comparison.Letter.Script;
+import java.util.List;
+import java.util.Random;
+
+/** What two applications do with a few messages. All of it follows from the seed. */
+record Scenario(
+        long seed,
+        Client sender,
+        String senderOptions,
+        Client receiver,
+        String receiverOptions,
+        Use use,
+        Reading reading,
+        boolean sessionPerSend,
+        Letter letter) {
+    /** Where a client or a broker changes how it transfers or stores a body. */
+    private static final List<Integer> THRESHOLDS = List.of(20_000, 32 << 10, 64 << 10, 100 << 10, 490 << 10, 1 << 20);
+
+    enum Use {
+        RECEIVE,
+        FORWARD,
+        REPLY,
+        SELECT_BY_ID,
+        DEAD_LETTER,
+        LIMIT
+    }
+
+    /** When the receiver reads a body. */
+    enum Reading {
+        AT_ONCE,
+        AFTER_BATCH,
+        AFTER_CLOSE
+    }
+
+    static Scenario of(long seed) {
+        Random random = new Random(new Random(seed).nextLong());
+        Client sender =
+                draw(random, Client.ARTEMIS, Client.ARTEMIS, Client.CORE, Client.QPID, Client.STOMP, Client.CLASSIC);
+        // No broker on the class path serves both OpenWire and another protocol.
+        Client receiver = sender == Client.CLASSIC
+                ? sender
+                : draw(random, Client.ARTEMIS, Client.ARTEMIS, Client.CORE, Client.QPID, Client.STOMP);
+        Use drawn = switch (receiver) {
+            case ARTEMIS, QPID -> draw(random, Use.values());
+            case CORE -> draw(random, Use.RECEIVE, Use.FORWARD, Use.REPLY, Use.LIMIT);
+            case STOMP -> draw(random, Use.RECEIVE, Use.RECEIVE, Use.LIMIT);
+            // Classic's limits and dead letters are other mechanisms.
+            case CLASSIC -> draw(random, Use.RECEIVE, Use.FORWARD, Use.REPLY, Use.SELECT_BY_ID);
+        };
+        Use use = sender == Client.STOMP && drawn == Use.REPLY ? Use.RECEIVE : drawn;
+        Letter letter = new Letter(
+                sender.isJms() && receiver.isJms() ? draw(random, Body.values()) : draw(random, Body.TEXT, Body.BYTES),
+                draw(random, Script.values()),
+                use == Use.LIMIT ? 10_000 : drawSize(random),
+                random.nextBoolean() && use != Use.LIMIT,
+                random.nextBoolean(),
+                draw(random, 0, 4, 4, 9),
+                sender == Client.STOMP || receiver == Client.STOMP
+                        ? draw(random, Correlation.NONE, Correlation.TEXT)
+                        : draw(random, Correlation.values()),
+                0);
+        return new Scenario(
+                seed,
+                sender,
+                sender.drawOptions(random),
+                receiver,
+                receiver.drawOptions(random),
+                use,
+                use == Use.RECEIVE ? draw(random, Reading.values()) : Reading.AT_ONCE,
+                random.nextBoolean(),
+                letter);
+    }
+
+    /** A character takes one to three bytes, depending on the script and the protocol. */
+    private static int drawSize(Random random) {
+        if (random.nextInt(4) == 0) {
+            return draw(random, 1, 10, 1000);
+        }
+        int bytes = THRESHOLDS.get(random.nextInt(THRESHOLDS.size())) + draw(random, -2000, -1, 1, 2000);
+        return bytes / draw(random, 1, 1, 2, 3);
+    }
+
+    @SafeVarargs
+    private static <T> T draw(Random random, T... choices) {
+        return choices[random.nextInt(choices.length)];
+    }
+
+    /** The part that the table of differences can refer to. */
+    String summary() {
+        return "%s to %s, %s %s, %s %s"
+                .formatted(
+                        sender,
+                        receiver,
+                        use,
+                        reading,
+                        letter.persistent() ? "persistent" : "non-persistent",
+                        letter.body());
+    }
+}
