@@ -35,6 +35,7 @@ class StalledLoopTest {
                 TestNode.await(
                         () -> "the list",
                         () -> node.ok("cluster/problems").column("problem").contains("loop-stalled"));
+                node.user = "prometheus"; // with an authenticator, metrics need a login
                 TestNode.await(
                         () -> "the metric", () -> node.get("/metrics").text().contains("loop-stalled"));
             } finally {

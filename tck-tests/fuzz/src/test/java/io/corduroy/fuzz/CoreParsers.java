@@ -95,10 +95,7 @@ final class CoreParsers {
                         .remaining())
                 .isGreaterThan(delivered.body().remaining());
         assertThat(delivered.type()).isEqualTo(sent.type());
-        assertThat(delivered.id()).isNotNull(); // the broker gives one to a message that has none
-        if (sent.id() != null) {
-            assertThat(delivered.id()).isEqualTo(sent.id());
-        }
+        assertThat(delivered.id()).isEqualTo(sent.id());
         OutboundMessage forwarded = Messages.toGateway(delivered, QUEUE, 4 * MAX_BYTES);
         assertThat(EncodedMessage.of(MessageEncoder.encode(forwarded.fields)).body())
                 .isEqualTo(head.body());
