@@ -103,7 +103,9 @@ final class Producer {
         Sender.Inflation plain = () -> {
             OutboundMessage converted = Messages.toGateway(message, to, maxBytes);
             converted.withholdCredit = credit.withholderOf(address);
-            converted.fireAndForget = !awaited && transaction == null && credit.isUsed();
+            // With a confirmation window, a client asks for a response to every send, even if nobody will read it.
+            boolean mayBeUnheard = !awaited || session.mode.confirmationWindowBytes() != -1;
+            converted.fireAndForget = mayBeUnheard && transaction == null && credit.isUsed();
             return converted;
         };
         if (Messages.isCompressed(message)) {
