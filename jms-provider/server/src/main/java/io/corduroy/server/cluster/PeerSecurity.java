@@ -49,8 +49,8 @@ public final class PeerSecurity {
                     .ifPresent(address -> {
                         throw new ConfigException("the peer address " + address + " is not a loopback address, so any"
                                 + " host that reaches it could act as any user; set the same cluster.secret on every"
-                                + " node, or set cluster.authentication=off, as a cluster that already runs without a"
-                                + " secret must at first (see docs/clustering.md)");
+                                + " node, or set cluster.authentication=off. A cluster that already runs without a"
+                                + " secret needs that setting while you add one (see docs/clustering.md)");
                     });
         }
     }
