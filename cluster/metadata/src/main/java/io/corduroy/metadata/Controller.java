@@ -128,7 +128,10 @@ public final class Controller {
         onEvent(atNs);
         nowNs = atNs;
         List<Fact> records = new ArrayList<>();
-        comparePresence(image, records);
+        if (image.releases().isBelowFloor()) {
+            records.add(new Upgraded(Release.LEVEL_FLOOR)); // an offline node is refused until it is upgraded, too
+        }
+        comparePresence(image.with(records, image.position()), records);
         compareReleases(image.with(records, image.position()), records);
         compareListeners(image.with(records, image.position()), records);
         compareZones(image.with(records, image.position()), records);
@@ -240,9 +243,6 @@ public final class Controller {
     }
 
     private void compareListeners(ClusterImage image, List<Fact> records) {
-        if (image.releases().level() < ClusterSettings.LEVEL) {
-            return;
-        }
         for (NodeReport from : heard.values()) {
             Report report = from.report();
             if (isAsReported(image.node(report.node()), report)
@@ -253,9 +253,6 @@ public final class Controller {
     }
 
     private void compareZones(ClusterImage image, List<Fact> records) {
-        if (image.releases().level() < Zones.LEVEL) {
-            return;
-        }
         for (NodeReport from : heard.values()) {
             Report report = from.report();
             if (isAsReported(image.node(report.node()), report)
@@ -279,7 +276,7 @@ public final class Controller {
             releases.values().stream()
                     .mapToInt(release -> release.levels().newest())
                     .min()
-                    .ifPresent(level -> records.add(new Upgraded(level)));
+                    .ifPresent(level -> records.add(new Upgraded(Math.max(level, Release.LEVEL_FLOOR))));
         }
     }
 

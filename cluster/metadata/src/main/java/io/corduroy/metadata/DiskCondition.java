@@ -6,9 +6,6 @@ package io.corduroy.metadata;
  * @param slowestCallMs the longest disk call of the last ten seconds, including one that still runs
  */
 public record DiskCondition(State state, int slowestCallMs) {
-    /** The cluster level from which nodes report their disks. */
-    public static final int LEVEL = 4;
-
     /** Also assumed of a node that does not report its disk. */
     public static final DiskCondition HEALTHY = new DiskCondition(State.OK, 0);
 

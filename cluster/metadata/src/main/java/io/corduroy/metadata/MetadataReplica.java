@@ -10,7 +10,6 @@ import io.corduroy.log.PartitionLog;
 import io.corduroy.log.ReadTask;
 import io.corduroy.log.RecordBatch;
 import io.corduroy.log.SegmentInfo;
-import io.corduroy.metadata.Fact.Grown;
 import io.corduroy.metadata.Fact.LeaderZone;
 import io.corduroy.metadata.Fact.Rebalancing;
 import io.corduroy.metadata.Fact.ReplicationFactor;
@@ -431,12 +430,6 @@ public final class MetadataReplica {
 
     /** Rechecks a proposal. Its sender may not know that a node has left or returned with an older release. */
     private boolean isPossible(Fact proposal) {
-        if (proposal instanceof Grown || proposal instanceof ReplicationFactor) {
-            return image.releases().level() >= ClusterSettings.LEVEL;
-        }
-        if (proposal instanceof LeaderZone) {
-            return image.releases().level() >= Zones.LEVEL;
-        }
         return proposal instanceof Upgraded upgraded
                 ? upgraded.level() <= image.possibleLevel()
                 : ReassignmentPlanner.isPossible(proposal, image);

@@ -39,6 +39,11 @@ public record Releases(int level, NavigableMap<Integer, Release> byNode) {
         return new Releases(level, fewer);
     }
 
+    /** Whether the cluster has formed at a level that must be raised before this release can serve. */
+    public boolean isBelowFloor() {
+        return level > 0 && level < Release.LEVEL_FLOOR;
+    }
+
     /** Whether a release supports the cluster level. */
     public boolean areReadBy(Release release) {
         return level == 0 || release.levels().includes(level);

@@ -19,9 +19,6 @@ import java.util.function.IntPredicate;
  * @param leaderZone where leaders should be; empty for no preference
  */
 public record Zones(Map<Integer, String> byNode, String leaderZone) {
-    /** The cluster level that the records of zones need. */
-    public static final int LEVEL = 3;
-
     /** No node has a zone. */
     public static final Zones NONE = new Zones(Map.of(), "");
 

@@ -38,7 +38,7 @@ final class ClusterTwin {
     final TreeSet<Integer> changing = new TreeSet<>();
 
     private final Map<Integer, Long> incarnations = new TreeMap<>();
-    /** What nodes run that run something else than the first release. */
+    /** What nodes run that do not run the release of the lowest level that can lead. */
     final Map<Integer, Release> releases = new TreeMap<>();
     /** The disks that are not healthy. */
     final Map<Integer, DiskCondition> disks = new TreeMap<>();
@@ -230,7 +230,7 @@ final class ClusterTwin {
                 notListening.contains(node) ? "" : "host" + node + ":9750",
                 "host" + node + ":9760",
                 own,
-                releases.getOrDefault(node, release(1)),
+                releases.getOrDefault(node, release(Release.LEVEL_FLOOR)),
                 Map.of(),
                 zones.getOrDefault(node, ""),
                 disks.getOrDefault(node, DiskCondition.HEALTHY),

@@ -12,6 +12,7 @@ import io.corduroy.metadata.Fact.Placed;
 import io.corduroy.metadata.Fact.Rebalancing;
 import io.corduroy.metadata.Fact.Upgraded;
 import io.corduroy.metadata.Report.OfReplica;
+import io.corduroy.replication.Release;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
 
 @Tag("slow")
 class ControllerTest {
+    private static final int FLOOR = Release.LEVEL_FLOOR;
 
     @Test
     void spreadsLeadersWhenAClusterBegins() {
@@ -194,7 +196,7 @@ class ControllerTest {
                             "",
                             "",
                             List.of(new OfReplica(1, 5, 0, 0, better, Copies.UNKNOWN)),
-                            ClusterTwin.release(1)),
+                            ClusterTwin.release(FLOOR)),
                     0);
         }
 
@@ -231,7 +233,7 @@ class ControllerTest {
 
     private static Report reportOf(int node, long leadingEpoch, int better) {
         OfReplica replica = new OfReplica(1, 5, leadingEpoch, 100, better, Copies.UNKNOWN);
-        return new Report(node, 1, false, "", "", List.of(replica), ClusterTwin.release(1));
+        return new Report(node, 1, false, "", "", List.of(replica), ClusterTwin.release(FLOOR));
     }
 
     @Test
@@ -426,9 +428,9 @@ class ControllerTest {
     @Test
     void aClusterStartsAtTheLevelThatAllFoundersCanRead() {
         ClusterTwin cluster = new ClusterTwin(3, 3);
-        cluster.releases.put(1, ClusterTwin.release(3));
-        cluster.releases.put(2, ClusterTwin.release(2));
-        cluster.releases.put(3, ClusterTwin.release(3));
+        cluster.releases.put(1, ClusterTwin.release(FLOOR + 2));
+        cluster.releases.put(2, ClusterTwin.release(FLOOR + 1));
+        cluster.releases.put(3, ClusterTwin.release(FLOOR + 2));
         cluster.kill(2);
 
         cluster.run(1_000);
@@ -436,8 +438,8 @@ class ControllerTest {
 
         cluster.start(2);
         cluster.run(1_000);
-        assertThat(cluster.image.releases().level()).isEqualTo(2);
-        assertThat(cluster.records.indexOf(new Upgraded(2)))
+        assertThat(cluster.image.releases().level()).isEqualTo(FLOOR + 1);
+        assertThat(cluster.records.indexOf(new Upgraded(FLOOR + 1)))
                 .as("before anybody leads, and writes")
                 .isBetween(
                         0,
@@ -451,8 +453,8 @@ class ControllerTest {
     @Test
     void aNodeThatJoinedAndIsDownDoesNotDelayTheFirstLevel() {
         ClusterTwin cluster = new ClusterTwin(3, 3);
-        List.of(1, 2, 3).forEach(node -> cluster.releases.put(node, ClusterTwin.release(3)));
-        cluster.releases.put(4, ClusterTwin.release(2));
+        List.of(1, 2, 3).forEach(node -> cluster.releases.put(node, ClusterTwin.release(FLOOR + 2)));
+        cluster.releases.put(4, ClusterTwin.release(FLOOR + 1));
         cluster.kill(3);
         cluster.start(4);
         cluster.run(1_000);
@@ -461,7 +463,7 @@ class ControllerTest {
         cluster.start(3);
 
         assertThat(cluster.run(1_000)).isPositive();
-        assertThat(cluster.image.releases().level()).isEqualTo(2);
+        assertThat(cluster.image.releases().level()).isEqualTo(FLOOR + 1);
     }
 
     @Test
@@ -481,27 +483,27 @@ class ControllerTest {
         ClusterTwin cluster = new ClusterTwin(3, 3);
         cluster.run(1_000);
         for (int node = 1; node <= 3; node++) {
-            assertThat(cluster.image.possibleLevel()).isEqualTo(1);
+            assertThat(cluster.image.possibleLevel()).isEqualTo(FLOOR);
             cluster.kill(node);
             cluster.run(1_000);
             assertThat(cluster.image.possibleLevel())
                     .as("who is away may come back as it was")
-                    .isEqualTo(1);
-            cluster.releases.put(node, ClusterTwin.release(2));
+                    .isEqualTo(FLOOR);
+            cluster.releases.put(node, ClusterTwin.release(FLOOR + 1));
             cluster.start(node);
             cluster.run(1_000);
         }
 
-        assertThat(cluster.image.releases().level()).isEqualTo(1);
-        assertThat(cluster.image.possibleLevel()).isEqualTo(2);
-        assertThat(cluster.image.releases().byNode().get(3)).isEqualTo(ClusterTwin.release(2));
+        assertThat(cluster.image.releases().level()).isEqualTo(FLOOR);
+        assertThat(cluster.image.possibleLevel()).isEqualTo(FLOOR + 1);
+        assertThat(cluster.image.releases().byNode().get(3)).isEqualTo(ClusterTwin.release(FLOOR + 1));
     }
 
     @Test
     void whoCannotReadWhatIsWrittenDoesNotComeBack() {
         ClusterTwin cluster = new ClusterTwin(3, 3);
         for (int node = 1; node <= 3; node++) {
-            cluster.releases.put(node, ClusterTwin.release(2));
+            cluster.releases.put(node, ClusterTwin.release(FLOOR + 1));
         }
         cluster.run(1_000);
         cluster.kill(3);
@@ -512,6 +514,20 @@ class ControllerTest {
         cluster.run(1_000);
 
         assertThat(cluster.image.isPresent(3)).isFalse();
+    }
+
+    @Test
+    void aLevelBelowTheFloorIsRaisedFirstAlsoWithoutAnOfflineNode() {
+        ClusterTwin cluster = new ClusterTwin(3, 3);
+        cluster.tell(new Upgraded(1));
+        cluster.tell(new Fact.NodeCame(3, 1, "", ""));
+        cluster.tell(new Fact.Runs(3, ClusterTwin.release(1)));
+        cluster.kill(3);
+
+        cluster.run(1_000);
+
+        assertThat(cluster.records).startsWith(new Upgraded(FLOOR)).containsOnlyOnce(new Upgraded(FLOOR));
+        assertThat(cluster.image.releases().level()).isEqualTo(FLOOR);
     }
 
     @Test

@@ -124,18 +124,16 @@ class GrowthTest {
     }
 
     @Test
-    void listenerAddressesAreRecordedFromLevel2() {
+    void listenerAddressesAreRecorded() {
         Map<String, String> addresses = Map.of("kafka", "a:9092");
         Controller controller = new Controller(0);
         controller.onView(List.of(1));
         controller.onReport(
                 Report.decode(
-                        new Report(1, 1, false, "a:1", "a:2", List.of(), ClusterTwin.release(2), addresses).encode()),
+                        new Report(1, 1, false, "a:1", "a:2", List.of(), ClusterTwin.release(8), addresses).encode()),
                 0);
 
-        assertThat(controller.decide(ClusterImage.EMPTY.with(List.of(new Fact.Upgraded(1)), 1), 0))
-                .noneMatch(Listens.class::isInstance);
-        assertThat(controller.decide(ClusterImage.EMPTY.with(List.of(new Fact.Upgraded(2)), 1), 0))
+        assertThat(controller.decide(ClusterImage.EMPTY.with(List.of(new Fact.Upgraded(8)), 1), 0))
                 .contains(new Listens(1, addresses));
     }
 }

@@ -16,10 +16,9 @@ import org.junit.jupiter.api.Test;
 class ZonesTest {
     private final ClusterTwin cluster = new ClusterTwin(6, 6);
 
-    private void startInZones(int level) {
+    private void startInZones() {
         for (int node = 1; node <= 6; node++) {
             cluster.zones.put(node, "aabbcc".substring(node - 1, node));
-            cluster.releases.put(node, ClusterTwin.release(level));
         }
         cluster.run(1_000);
     }
@@ -42,20 +41,8 @@ class ZonesTest {
     }
 
     @Test
-    void zonesAreRecordedOnlyFromLevel3() {
-        startInZones(2);
-        assertThat(cluster.records).noneMatch(NodeZone.class::isInstance);
-
-        cluster.releases.replaceAll((node, old) -> ClusterTwin.release(3));
-        cluster.tell(new Fact.Upgraded(3));
-        cluster.run(500);
-
-        assertThat(cluster.image.zones().byNode()).isEqualTo(cluster.zones);
-    }
-
-    @Test
     void theImageFollowsChangedZonesAndACheckpointKeepsThem() {
-        startInZones(3);
+        startInZones();
 
         cluster.zones.put(1, "d");
         cluster.zones.remove(2);
@@ -70,7 +57,7 @@ class ZonesTest {
 
     @Test
     void leadersLeaveTheLeaderZoneOnlyWhileItIsDown() {
-        startInZones(3);
+        startInZones();
         cluster.tell(new LeaderZone("b"));
         cluster.tell(new Fact.Rebalancing(true));
         cluster.run(12_000);
@@ -87,7 +74,7 @@ class ZonesTest {
 
     @Test
     void aFailoverPrefersAnotherReplicaInTheLeaderZone() {
-        startInZones(3);
+        startInZones();
         cluster.tell(new LeaderZone("a"));
         cluster.tell(new Fact.Placed(1, List.of(1, 3, 2)));
 

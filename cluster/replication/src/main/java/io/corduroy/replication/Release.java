@@ -11,6 +11,12 @@ package io.corduroy.replication;
  */
 public record Release(String product, VersionRange protocol, VersionRange levels) {
 
+    /**
+     * The lowest cluster level at which this release leads log partitions: that of its predecessor. It still reads all
+     * lower levels, and its controller raises them to this one.
+     */
+    public static final int LEVEL_FLOOR = 8;
+
     /** Frames between nodes, see {@code io.corduroy.replication.wire}. */
     private static final VersionRange PROTOCOL = new VersionRange(1, 1);
 

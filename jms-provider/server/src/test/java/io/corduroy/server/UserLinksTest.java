@@ -8,8 +8,6 @@ import io.corduroy.client.engine.Nothing;
 import io.corduroy.protocol.AccessTokens;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.MetadataImage;
-import io.corduroy.replication.Release;
-import io.corduroy.replication.VersionRange;
 import io.corduroy.server.admin.AdministrationBean;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.config.Settings;
@@ -359,19 +357,5 @@ class UserLinksTest {
         assertThat(system.getOpenFileDescriptorCount() - before).isLessThan(1_000);
         assertThat(holdsWithin(6_000, () -> clients.stream().anyMatch(client -> !client.closedLinks.isEmpty())))
                 .isFalse();
-    }
-
-    @Test
-    @Tag("full")
-    void refusesALoginBelowLevelFour(@TempDir Path directory) throws IOException {
-        NodeConfig config = config(directory, 1, members(1));
-        Release older = new Release("older", Release.present("").protocol(), new VersionRange(1, 3));
-        try (Node node = Node.start(config, authenticator, NodeLogs.open(config, "older"), older)) {
-            node.listen();
-            await("the level", () -> node.topology().level() == 3);
-
-            assertThatThrownBy(() -> HostedClient.open(node, loop, "ada", "0", ""))
-                    .hasMessageContainingAll("openwire", "cluster upgrade");
-        }
     }
 }

@@ -20,7 +20,7 @@ record BindingWorkload(String name) {
     private static final int ROUNDS = 4;
 
     void write(Build client, String url) throws Exception {
-        try (Admin admin = new Admin(url);
+        try (Admin admin = new Admin(client, url);
                 JMSContext context = client.client(url).createContext()) {
             admin.ask(AdminVerb.TOPIC_CREATE, Map.of("name", stream(), "stream", "true", "partitions", "3"));
             admin.ask(AdminVerb.QUEUE_CREATE, Map.of("name", queue()));
@@ -37,7 +37,7 @@ record BindingWorkload(String name) {
     }
 
     void check(Build client, String url) throws Exception {
-        try (Admin admin = new Admin(url);
+        try (Admin admin = new Admin(client, url);
                 JMSContext context = client.client(url).createContext()) {
             assertThat(admin.ask(AdminVerb.TOPIC_BINDINGS, Map.of("queue", queue())))
                     .extracting(row -> row.get("selector"))

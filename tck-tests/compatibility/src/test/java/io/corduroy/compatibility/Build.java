@@ -78,11 +78,14 @@ record Build(Path root) {
     }
 
     private Object factory(String name, String url) throws IOException, ReflectiveOperationException {
+        return load("io.corduroy.client." + name).getConstructor(String.class).newInstance(url);
+    }
+
+    /** A class of this build. */
+    Class<?> load(String name) throws IOException, ClassNotFoundException {
         URL[] path = {jar().toUri().toURL()};
-        ClassLoader loader = LOADERS.computeIfAbsent(root, absent -> new URLClassLoader(path, new JmsApiOnly()));
-        return loader.loadClass("io.corduroy.client." + name)
-                .getConstructor(String.class)
-                .newInstance(url);
+        return LOADERS.computeIfAbsent(root, absent -> new URLClassLoader(path, new JmsApiOnly()))
+                .loadClass(name);
     }
 
     /** Shares the JMS interfaces with the test, and nothing else of its class path. */

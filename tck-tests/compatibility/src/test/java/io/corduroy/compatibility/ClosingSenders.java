@@ -17,7 +17,7 @@ final class ClosingSenders {
     private ClosingSenders() {}
 
     static void closeAtFullQueue(Build client, String url, String queue) throws Exception {
-        try (Admin admin = new Admin(url)) {
+        try (Admin admin = new Admin(client, url)) {
             admin.ask(AdminVerb.QUEUE_CREATE, Map.of("name", queue, "max-messages", "10", "overflow", "block"));
             try (JMSContext context =
                     client.client(url + "?closeTimeoutMs=6000").createContext()) {

@@ -30,7 +30,7 @@ final class DelayedBytesWorkload {
     }
 
     void write(Build client, String url) throws Exception {
-        try (Admin admin = new Admin(url);
+        try (Admin admin = new Admin(client, url);
                 JMSContext context = client.client(url).createContext(JMSContext.SESSION_TRANSACTED)) {
             admin.ask(AdminVerb.QUEUE_CREATE, Map.of("name", queue, "max-bytes", LIMIT_BYTES + "B"));
             JMSProducer producer = context.createProducer().setDeliveryDelay(DELAY_MS);
@@ -55,7 +55,7 @@ final class DelayedBytesWorkload {
     void check(Build client, String url) throws Exception {
         byte[] halfTheLimit = new byte[LIMIT_BYTES / 2];
         new Random(1).nextBytes(halfTheLimit);
-        try (Admin admin = new Admin(url);
+        try (Admin admin = new Admin(client, url);
                 JMSContext context = client.client(url).createContext(JMSContext.SESSION_TRANSACTED);
                 JMSContext sender = context.createContext(JMSContext.AUTO_ACKNOWLEDGE)) {
             assertCounted(admin);

@@ -27,7 +27,7 @@ record DelayedWorkload(String name) {
             }
             context.commit();
         }
-        try (Admin admin = new Admin(url)) {
+        try (Admin admin = new Admin(client, url)) {
             admin.ask(AdminVerb.QUEUE_CREATE, Map.of("name", target()));
             admin.ask(
                     AdminVerb.MESSAGE_PURGE, Map.of("name", source(), "delayed", "true", "selector", "fate='purged'"));
@@ -39,7 +39,7 @@ record DelayedWorkload(String name) {
     }
 
     void check(Build client, String url) throws Exception {
-        try (Admin admin = new Admin(url);
+        try (Admin admin = new Admin(client, url);
                 JMSContext context = client.client(url).createContext()) {
             JMSConsumer source = context.createConsumer(context.createQueue(source()));
             JMSConsumer target = context.createConsumer(context.createQueue(target()));

@@ -7,7 +7,6 @@ import io.corduroy.protocol.DestinationSetting;
 import jakarta.jms.Destination;
 import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
-import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -85,7 +84,7 @@ final class LimitsWorkload {
             delayed.write(released, url);
         }
 
-        storedSettings = settings(url);
+        storedSettings = settings(released, url);
         assertThat(storedSettings.get("ruled"))
                 .containsEntry("max-bytes", LIMIT)
                 .containsEntry("redelivery-delay", "5s")
@@ -100,7 +99,7 @@ final class LimitsWorkload {
             assertThat(List.of("ruled", "altered", "topic"))
                     .allSatisfy(each -> assertThat(storedSettings.get(each)).containsEntry("overflow", "drop-oldest"));
         }
-        assertAllWait(url);
+        assertAllWait(released, url);
     }
 
     /** Adds about a tenth of the limit. Nothing may be refused or dropped, and no setting may have changed. */
@@ -113,8 +112,8 @@ final class LimitsWorkload {
             send(context, SMALL_BYTES, FURTHER);
         }
 
-        assertAllWait(url);
-        settings(url)
+        assertAllWait(client, url);
+        settings(client, url)
                 .forEach((destination, now) -> assertThat(now)
                         .as("the settings of %s", destination)
                         .containsAllEntriesOf(storedSettings.get(destination)));
@@ -141,8 +140,8 @@ final class LimitsWorkload {
         }
     }
 
-    private void assertAllWait(String url) throws JMSException {
-        try (Admin admin = new Admin(url)) {
+    private void assertAllWait(Build client, String url) throws Exception {
+        try (Admin admin = new Admin(client, url)) {
             for (String queue : queues()) {
                 assertThat(admin.stat(AdminVerb.QUEUE_STAT, queue))
                         .as(queue)
@@ -154,9 +153,9 @@ final class LimitsWorkload {
         }
     }
 
-    private Map<String, Map<String, String>> settings(String url) throws JMSException {
+    private Map<String, Map<String, String>> settings(Build client, String url) throws Exception {
         Map<String, Map<String, String>> rows = new HashMap<>();
-        try (Admin admin = new Admin(url)) {
+        try (Admin admin = new Admin(client, url)) {
             for (String queue : List.of("ruled", "created", "altered")) {
                 rows.put(queue, settingsIn(admin.stat(AdminVerb.QUEUE_STAT, name + "." + queue)));
             }

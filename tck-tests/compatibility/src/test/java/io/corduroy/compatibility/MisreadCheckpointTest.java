@@ -6,7 +6,6 @@ import io.corduroy.harness.Await;
 import io.corduroy.harness.BrokerProcess;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.transport.LocalPorts;
-import jakarta.jms.JMSException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -223,7 +222,7 @@ final class MisreadCheckpointTest {
     /** Drains the other nodes until one leads the log partition. */
     private void lead(String url, int leader) throws Exception {
         awaitHealthy(url);
-        try (Admin admin = new Admin(url)) {
+        try (Admin admin = new Admin(Build.current(), url)) {
             admin.ask(AdminVerb.CLUSTER_DRAIN, Map.of("node", "" + leader, "undo", "true"));
             for (int other : List.of(leader % 3 + 1, (leader + 1) % 3 + 1)) {
                 admin.ask(AdminVerb.CLUSTER_DRAIN, Map.of("node", "" + other));
@@ -253,8 +252,8 @@ final class MisreadCheckpointTest {
         return Files.readString(node.log()).contains("replica rebuilt: partition=1");
     }
 
-    private static List<String> problems(String url) throws JMSException {
-        try (Admin admin = new Admin(url)) {
+    private static List<String> problems(String url) throws Exception {
+        try (Admin admin = new Admin(Build.current(), url)) {
             return admin.ask(AdminVerb.CLUSTER_PROBLEMS, Map.of()).stream()
                     .map(row -> row.get("problem"))
                     .filter(problem -> !problem.startsWith("disk-"))

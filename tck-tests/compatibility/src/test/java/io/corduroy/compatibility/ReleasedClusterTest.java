@@ -6,7 +6,6 @@ import io.corduroy.harness.Await;
 import io.corduroy.harness.BrokerProcess;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.transport.LocalPorts;
-import jakarta.jms.JMSException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -120,8 +119,8 @@ final class ReleasedClusterTest {
     }
 
     /** A drain returns before the leaders have moved. */
-    private static void awaitLeadersOtherThan(String node, String url) throws JMSException {
-        try (Admin admin = new Admin(url)) {
+    private static void awaitLeadersOtherThan(String node, String url) throws Exception {
+        try (Admin admin = new Admin(Build.current(), url)) {
             Await.until(
                     "other nodes than " + node + " lead all partitions",
                     () -> admin.ask(AdminVerb.CLUSTER_PARTITIONS, Map.of()).stream()

@@ -159,7 +159,7 @@ final class ReleasedCommandsTest {
         Files.createDirectories(directory);
         try (BrokerProcess server = of.server(directory.resolve("data"), "node.partitions=1")) {
             server.start();
-            try (Admin admin = new Admin(server.url())) {
+            try (Admin admin = new Admin(Build.current(), server.url())) {
                 fill(admin, server.url());
                 if (release.level() >= 5) {
                     admin.ask(AdminVerb.QUEUE_ALTER, Map.of("name", "ring", "overflow", "drop-oldest"));

@@ -32,14 +32,14 @@ final class ReleasedLimitsTest {
             server.start();
             inCheckpoint.write(released, server.url());
             if (hasSources) {
-                sourcesInCheckpoint.write(server.url());
+                sourcesInCheckpoint.write(released, server.url());
                 SettingSourcesWorkload.addRule(LimitsWorkload.configFile(directory));
             }
             server.terminate(60_000);
             server.start();
             inLog.write(released, server.url());
             if (hasSources) {
-                sourcesInLog.write(server.url());
+                sourcesInLog.write(released, server.url());
                 SettingSourcesWorkload.applyRule(released, server.url());
             }
             server.kill();
@@ -56,7 +56,7 @@ final class ReleasedLimitsTest {
 
             server.start();
             for (LimitsWorkload workload : both) {
-                workload.sendMore(released, server.url());
+                workload.sendMore(current, server.url());
             }
             server.terminate(60_000);
         }

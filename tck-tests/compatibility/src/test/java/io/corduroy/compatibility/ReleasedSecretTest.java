@@ -9,7 +9,6 @@ import io.corduroy.protocol.AdminVerb;
 import io.corduroy.transport.LocalPorts;
 import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
-import jakarta.jms.JMSException;
 import jakarta.jms.Queue;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -72,8 +71,8 @@ final class ReleasedSecretTest {
         }
     }
 
-    private static void awaitHealth(String url) throws JMSException {
-        try (Admin admin = new Admin(url)) {
+    private static void awaitHealth(String url) throws Exception {
+        try (Admin admin = new Admin(Build.current(), url)) {
             Await.until(
                     "all nodes are present and in sync",
                     () -> admin.ask(AdminVerb.CLUSTER_STATUS, Map.of()).stream()

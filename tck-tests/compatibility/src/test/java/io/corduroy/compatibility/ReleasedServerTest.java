@@ -150,7 +150,7 @@ final class ReleasedServerTest {
             assertThatThrownBy(() -> factory.createConnection("shop", "wrong"))
                     .isInstanceOf(JMSSecurityException.class);
             if (release.level() >= 7) {
-                try (Admin admin = new Admin(server.url() + operator)) {
+                try (Admin admin = new Admin(Build.current(), server.url() + operator)) {
                     ClosingSenders.closeUnderRateLimit(released, server.url(), admin, "shop", password);
                 }
             }

@@ -42,7 +42,7 @@ record SelectorsWorkload(String name) {
     /** Publishes as much again, and consumes everything. */
     void check(Build client, String url) throws Exception {
         publish(client, url, 2 * SHOPS);
-        try (Admin admin = new Admin(url);
+        try (Admin admin = new Admin(client, url);
                 JMSContext context = client.client(url).createContext(JMSContext.SESSION_TRANSACTED)) {
             for (int subscription = 0; subscription < SUBSCRIPTIONS; subscription++) {
                 Interest interest = interestOf(subscription);
@@ -73,7 +73,7 @@ record SelectorsWorkload(String name) {
 
     /** Commits a message for each shop, then sends each a delayed one and waits until those are due. */
     private void publish(Build client, String url, int first) throws Exception {
-        try (Admin admin = new Admin(url);
+        try (Admin admin = new Admin(client, url);
                 JMSContext transacted = client.client(url).createContext(JMSContext.SESSION_TRANSACTED);
                 JMSContext plain = transacted.createContext(JMSContext.AUTO_ACKNOWLEDGE)) {
             IntStream.range(first, first + SHOPS).forEach(number -> send(transacted, number, 0));

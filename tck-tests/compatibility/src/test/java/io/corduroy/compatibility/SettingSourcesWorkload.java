@@ -21,8 +21,8 @@ record SettingSourcesWorkload(String name) {
                 config, Files.readString(config) + "    - match: \"" + PATTERN + "\"\n      " + SETTING + ": 500\n");
     }
 
-    void write(String url) throws JMSException {
-        try (Admin admin = new Admin(url)) {
+    void write(Build client, String url) throws Exception {
+        try (Admin admin = new Admin(client, url)) {
             admin.ask(AdminVerb.QUEUE_CREATE, Map.of("name", queue("plain")));
             admin.ask(AdminVerb.QUEUE_CREATE, Map.of("name", queue("set"), SETTING, "100"));
             admin.ask(AdminVerb.QUEUE_CREATE, Map.of("name", queue("unset"), SETTING, "100"));
@@ -37,8 +37,8 @@ record SettingSourcesWorkload(String name) {
     }
 
     /** Every queue has the rule's value, except the one whose value a command has set. */
-    void checkWithRule(String url) throws JMSException {
-        try (Admin admin = new Admin(url)) {
+    void checkWithRule(String url) throws Exception {
+        try (Admin admin = new Admin(Build.current(), url)) {
             assertSetting(admin, "set", "100", "command");
             for (String suffix : List.of("plain", "unset")) {
                 assertSetting(admin, suffix, "500", "rule " + PATTERN);
@@ -47,8 +47,8 @@ record SettingSourcesWorkload(String name) {
     }
 
     /** The values that followed the rule have gone with it. */
-    void checkWithoutRule(String url) throws JMSException {
-        try (Admin admin = new Admin(url)) {
+    void checkWithoutRule(String url) throws Exception {
+        try (Admin admin = new Admin(Build.current(), url)) {
             assertSetting(admin, "set", "100", "command");
             for (String suffix : List.of("plain", "unset")) {
                 assertThat(admin.stat(AdminVerb.QUEUE_STAT, queue(suffix))).containsEntry(SETTING, "unlimited");

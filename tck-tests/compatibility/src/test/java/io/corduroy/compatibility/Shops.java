@@ -48,7 +48,7 @@ final class Shops {
     }
 
     /** Creates the subscriptions and publishes. All but the ten newest consume. */
-    void begin(String url) throws JMSException {
+    void begin(String url) throws Exception {
         try (JMSContext context = connect(url)) {
             for (int shop = 0; shop < size; shop++) {
                 open(context, shop).close();
@@ -120,13 +120,13 @@ final class Shops {
     }
 
     /** Requires that each subscription's depth is what it is owed. */
-    void checkDepths(String url) throws JMSException {
+    void checkDepths(String url) throws Exception {
         Map<String, String> expected = new TreeMap<>();
         for (int shop = 0; shop < owed.size(); shop++) {
             expected.put("shop" + shop, String.valueOf(owed.get(shop).size()));
         }
         Map<String, String> found = new TreeMap<>();
-        try (Admin admin = new Admin(url)) {
+        try (Admin admin = new Admin(Build.current(), url)) {
             admin.ask(AdminVerb.SUBSCRIPTION_LIST, Map.of())
                     .forEach(row -> found.put(row.get("subscription"), row.get("messages")));
         }

@@ -35,7 +35,6 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Queue;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
@@ -52,8 +51,8 @@ import org.slf4j.LoggerFactory;
  */
 @Tag("full")
 class RollingUpgradeTest {
-    private static final Release OLD = release(1);
-    private static final Release NEW = release(2);
+    private static final Release OLD = release(Release.LEVEL_FLOOR);
+    private static final Release NEW = release(Release.LEVEL_FLOOR + 1);
     private static final List<Integer> NODES = List.of(1, 2, 3);
     private static final int PARTITIONS = 3;
 
@@ -120,24 +119,18 @@ class RollingUpgradeTest {
                 replace(node, NEW);
                 work(history);
                 useAPartitionedQueue("partitioned-" + node);
-                assertThat(status(node, AdminColumn.LEVEL)).isEqualTo("1");
+                assertThat(status(node, AdminColumn.LEVEL)).isEqualTo("8");
                 if (node < NODES.size()) {
                     assertThatThrownBy(() -> corduroy(AdminVerb.CLUSTER_UPGRADE))
-                            .hasMessageContaining("node " + (node + 1) + " runs 1.0")
+                            .hasMessageContaining("node " + (node + 1) + " runs 8.0")
                             .hasMessageContaining("upgrade it first");
                 }
             }
             replace(2, OLD); // a downgrade is possible until the level is raised
             work(history);
             replace(2, NEW);
-            fillSourceOfMove();
-            assertThatThrownBy(this::moveAcrossPartitions).hasMessageContaining("moved within a partition only");
-            assertThat(corduroy(AdminVerb.CLUSTER_UPGRADE)).containsExactly(Map.of(AdminColumn.LEVEL.key(), "2"));
+            assertThat(corduroy(AdminVerb.CLUSTER_UPGRADE)).containsExactly(Map.of(AdminColumn.LEVEL.key(), "9"));
             work(history);
-            assertThat(moveAcrossPartitions())
-                    .extracting(row -> row.get("affected"))
-                    .containsExactly("1");
-            assertThat(corduroy(AdminVerb.QUEUE_STAT, "name", "q0").get(0)).containsEntry("messages", "1");
 
             work.stopProducing();
             Await.until("all messages are delivered", () -> history.outstanding() == 0);
@@ -167,7 +160,7 @@ class RollingUpgradeTest {
         return leaders.size() == PARTITIONS && !leaders.containsValue(node);
     }
 
-    /** Each share asks the home before it is created, unless an old node leads that. */
+    /** Each share asks the home before it is created. */
     private void useAPartitionedQueue(String name) throws JMSException {
         corduroy(AdminVerb.QUEUE_CREATE, "name", name, "partitions", Integer.toString(PARTITIONS));
         try (Connection connection = new CorduroyConnectionFactory(url()).createConnection()) {
@@ -186,33 +179,17 @@ class RollingUpgradeTest {
         }
     }
 
-    /** The queues q1 and q0 are on partitions 2 and 3. */
-    private void fillSourceOfMove() throws JMSException {
-        try (Connection connection = new CorduroyConnectionFactory(url()).createConnection()) {
-            Session session = connection.createSession();
-            session.createConsumer(session.createQueue("q0")).close();
-            session.createProducer(session.createQueue("q1")).send(session.createMessage());
-        }
-        Await.until(
-                "every node leads a partition",
-                () -> Set.copyOf(Leaders.byPartition(List.of(url())).values()).containsAll(NODES));
-    }
-
-    private List<Map<String, String>> moveAcrossPartitions() throws JMSException {
-        return corduroy(AdminVerb.MESSAGE_MOVE, "from", "q1", "to", "q0");
-    }
-
     private void refuseTheOldRelease() throws IOException {
         stop(3);
         assertThatThrownBy(() -> start(3, OLD, "node-3"))
                 .isInstanceOf(ConfigException.class)
-                .hasMessageContaining("a cluster that writes level 2, and this release, 1.0, reads level 1");
+                .hasMessageContaining("a cluster that writes level 9, and this release, 8.0, reads level 1 to 8");
 
         try (Spoken spoken = new Spoken("io.corduroy.server.cluster.PeerLinks")) {
             start(3, OLD, "another-3"); // which knows nothing of an upgrade
             Await.until(
                     "node 3 is rejected twice",
-                    () -> spoken.count("node 3 runs 1.0 and reads level 1, and the cluster writes level 2") >= 2);
+                    () -> spoken.count("node 3 runs 8.0 and reads level 1 to 8, and the cluster writes level 9") >= 2);
         }
         Await.until(
                 "node 3 is reported gone",

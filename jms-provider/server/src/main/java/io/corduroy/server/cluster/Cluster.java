@@ -4,17 +4,13 @@ import io.corduroy.broker.PartitionEngine;
 import io.corduroy.broker.PartitionMessage;
 import io.corduroy.broker.PartitionMessageCodec;
 import io.corduroy.broker.Replication;
-import io.corduroy.broker.record.ClusterLevel;
-import io.corduroy.broker.record.Feature;
 import io.corduroy.log.OpenedLog;
 import io.corduroy.log.storage.Storage;
 import io.corduroy.metadata.ClusterImage;
 import io.corduroy.metadata.ClusterImage.Partition;
-import io.corduroy.metadata.DiskCondition;
 import io.corduroy.metadata.PartitionCounts;
 import io.corduroy.metadata.Placement;
 import io.corduroy.metadata.Report;
-import io.corduroy.metadata.Zones;
 import io.corduroy.protocol.MetadataImage;
 import io.corduroy.protocol.MetadataImage.PartitionInfo;
 import io.corduroy.replication.PeerMessage;
@@ -63,7 +59,7 @@ public final class Cluster implements AutoCloseable {
     /** Note subject: a message between partitions, preceded by the target partition's number. */
     private static final int TO_PARTITION = 2;
 
-    /** Subject of a note that carries an internal client's connection; from cluster level 2. */
+    /** Subject of a note that carries an internal client's connection. */
     private static final int TUNNEL = 20;
 
     /** A notice without content that the sender leads a fenced partition. */
@@ -330,11 +326,7 @@ public final class Cluster implements AutoCloseable {
 
     /** Whether the metadata records the start of this process. */
     public boolean hasCaughtUp() {
-        return recordsThisStart(image);
-    }
-
-    private boolean recordsThisStart(ClusterImage known) {
-        ClusterImage.Node own = known.nodes().get(node);
+        ClusterImage.Node own = image.nodes().get(node);
         return own != null && own.incarnation() == incarnation;
     }
 
@@ -373,9 +365,6 @@ public final class Cluster implements AutoCloseable {
     }
 
     private Report report() {
-        DiskCondition disk = level() < DiskCondition.LEVEL
-                ? DiskCondition.HEALTHY
-                : neighbours.disk().condition();
         return new Report(
                 node,
                 incarnation,
@@ -386,13 +375,17 @@ public final class Cluster implements AutoCloseable {
                 release,
                 listeners,
                 zone,
-                disk,
-                ready || !Feature.REPORTED_READINESS.isAt(level()));
+                neighbours.disk().condition(),
+                ready);
     }
 
     // Metadata
 
     private void onImage(ClusterImage newer) {
+        if (newer.releases().isBelowFloor()) {
+            peers.onImage(newer); // nothing else acts, and no partition is led, until the controller raises the level
+            return;
+        }
         ClusterImage before = image;
         MetadataImage reported = image();
         growth.onImage(newer);
@@ -401,9 +394,6 @@ public final class Cluster implements AutoCloseable {
         peers.onImage(newer);
         replicas.onImage(newer);
         noteLevels(before, newer);
-        if (isZoneUnused(newer) && !isZoneUnused(before)) {
-            LOG.warn("node.zone has no effect on replicas yet: {}", ClusterLevel.required("a zone", Zones.LEVEL));
-        }
         if (GrowthRequests.spareNodesNotice(before).isEmpty()) {
             GrowthRequests.spareNodesNotice(newer).ifPresent(LOG::info);
         }
@@ -434,11 +424,6 @@ public final class Cluster implements AutoCloseable {
         if (!now.partitions().equals(reported.partitions())) {
             whenChanged.accept(now);
         }
-    }
-
-    private boolean isZoneUnused(ClusterImage known) {
-        int level = known.releases().level();
-        return !zone.isEmpty() && level > 0 && level < Zones.LEVEL && recordsThisStart(known);
     }
 
     private static void noteLevels(ClusterImage before, ClusterImage newer) {
@@ -519,17 +504,13 @@ public final class Cluster implements AutoCloseable {
     /** Tells the other nodes the time, and the problems that only this one can observe. */
     public void share(List<Problem> own) {
         long nowNs = runners.get(0).loop().nowNs();
-        if (Feature.PEER_PROBLEMS.isAt(level())) {
-            List<Problem> all = new ArrayList<>(own);
-            skew.problem(node, nowNs).ifPresent(all::add);
-            liveNodes.problem().ifPresent(all::add);
-            peers.noteAll(PeerProblems.SUBJECT, PeerProblems.encode(all));
-        }
-        if (Feature.CLOCK_COMPARISON.isAt(level())) {
-            for (int peer : image.nodes().keySet()) {
-                if (peer != node) {
-                    peers.note(peer, ClockSkew.SUBJECT, skew.noteFor(peer, around.nowMs(), nowNs));
-                }
+        List<Problem> all = new ArrayList<>(own);
+        skew.problem(node, nowNs).ifPresent(all::add);
+        liveNodes.problem().ifPresent(all::add);
+        peers.noteAll(PeerProblems.SUBJECT, PeerProblems.encode(all));
+        for (int peer : image.nodes().keySet()) {
+            if (peer != node) {
+                peers.note(peer, ClockSkew.SUBJECT, skew.noteFor(peer, around.nowMs(), nowNs));
             }
         }
     }
@@ -544,7 +525,7 @@ public final class Cluster implements AutoCloseable {
         return new IsolatedCommands(node, desk, this::isolation, this::observed);
     }
 
-    /** The cluster level as far as this node knows it; 0 before the cluster has formed. */
+    /** The cluster level as far as this node knows it: 0 until the cluster has formed, then at least {@link Release#LEVEL_FLOOR}. */
     public int level() {
         return image.releases().level();
     }

@@ -1,9 +1,7 @@
 package io.corduroy.server.cluster;
 
-import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.metadata.ClusterImage;
 import io.corduroy.metadata.ClusterImage.Node;
-import io.corduroy.metadata.ClusterSettings;
 import io.corduroy.metadata.PartitionCounts;
 import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminColumn;
@@ -37,7 +35,7 @@ public final class GrowthRequests {
     }
 
     static PartitionCounts grown(AdminRequest request, ClusterImage known) throws InvalidArgumentException {
-        requireLevel("adding partitions", known);
+        requireFormed(known);
         PartitionCounts grown = grown(request, counts(known));
         int needed = Math.min(known.replicationFactor(), known.nodes().size());
         long online = known.nodes().values().stream().filter(Node::present).count();
@@ -52,7 +50,7 @@ public final class GrowthRequests {
     }
 
     static int factor(AdminRequest request, ClusterImage known) throws InvalidArgumentException {
-        requireLevel("changing the replication factor", known);
+        requireFormed(known);
         long factor = request.count(AdminArgument.FACTOR).orElseThrow();
         long available = known.nodes().values().stream()
                 .filter(node -> node.present() && !node.draining() && !node.leaving())
@@ -73,16 +71,18 @@ public final class GrowthRequests {
         return (int) factor;
     }
 
-    private static void requireLevel(String feature, ClusterImage known) throws InvalidArgumentException {
-        if (known.releases().level() < ClusterSettings.LEVEL) {
-            throw new InvalidArgumentException(ClusterLevel.required(feature, ClusterSettings.LEVEL));
+    static void requireFormed(ClusterImage known) throws InvalidArgumentException {
+        if (known.releases().level() == 0) {
+            throw notJoined();
         }
     }
 
+    private static InvalidArgumentException notJoined() {
+        return new InvalidArgumentException("this node has not joined its cluster yet; try again later");
+    }
+
     static PartitionCounts counts(ClusterImage known) throws InvalidArgumentException {
-        return known.counts()
-                .orElseThrow(() ->
-                        new InvalidArgumentException("this node has not joined its cluster yet; try again later"));
+        return known.counts().orElseThrow(GrowthRequests::notJoined);
     }
 
     /** Says so if there are more nodes than replicas, which no rebalance changes. */

@@ -103,12 +103,11 @@ final class LocalReplicas {
     private void applyImage(int number, ReplicatedPartition replica) {
         ClusterImage newest = image;
         Partition known = newest.partitions().get(number);
-        if (known != null) {
+        int level = newest.releases().level();
+        if (known != null && level > 0) { // a leader records the level before it serves
             ClusterImage.Node own = newest.nodes().get(node);
-            replica.onLevel(newest.releases().level());
-            // A partition that began before the cluster has a level would create its first destinations at level 1.
-            boolean hasFormed = newest.releases().level() > 0;
-            replica.onImage(known, hasFormed && own != null && own.incarnation() == incarnation);
+            replica.onLevel(level);
+            replica.onImage(known, own != null && own.incarnation() == incarnation);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.corduroy.server.cluster;
 
 import io.corduroy.metadata.ClusterImage;
+import io.corduroy.replication.Release;
 import io.corduroy.replication.VersionRange;
 import io.corduroy.replication.wire.PeerFrame.Hello;
 import java.util.HashMap;
@@ -18,8 +19,6 @@ final class PeerAdmission {
             "it has left the cluster and can be shut down; after a restart it joins as a new node";
 
     private static final String DUPLICATE_ID = "duplicate node.id: ";
-    /** Part of the duplicate-ID rejection of level 1 releases. */
-    private static final String DUPLICATE_ID_AT_LEVEL_1 = " is at work already, at ";
 
     private final Hello own;
     private volatile ClusterImage image = ClusterImage.EMPTY;
@@ -177,7 +176,22 @@ final class PeerAdmission {
                     + newer.release().protocol().oldest());
         }
         int level = Math.max(image.releases().level(), other.level());
-        return unreadable(other, level).or(() -> unreadable(own, level));
+        return unreadable(other, level).or(() -> unreadable(own, level)).or(() -> needsStop(other, level));
+    }
+
+    /**
+     * Why this node cannot join an older peer in a rolling restart. Below the floor it would serve nothing, or end the
+     * peer's way back by raising the level. Level 0 may be that of a new cluster, which begins at the floor or above.
+     */
+    private Optional<String> needsStop(Hello other, int level) {
+        int newest = other.release().levels().newest();
+        if (newest > Release.LEVEL_FLOOR || (level == 0 ? newest : level) >= Release.LEVEL_FLOOR) {
+            return Optional.empty();
+        }
+        return Optional.of(runs(other) + ", and " + runs(own) + ", which needs cluster level " + Release.LEVEL_FLOOR
+                + ": stop all nodes, then start them all with " + own.release().product()
+                + ". To upgrade without a stop, first restart the nodes one by one with 0." + Release.LEVEL_FLOOR
+                + ".0 and run \"corduroy cluster upgrade\"");
     }
 
     /** Why a node cannot read what the cluster writes. */
@@ -220,6 +234,6 @@ final class PeerAdmission {
 
     /** Whether another node's refusal says that this node's id is in use. */
     static boolean isDuplicateId(String refusal) {
-        return refusal.startsWith(DUPLICATE_ID) || refusal.contains(DUPLICATE_ID_AT_LEVEL_1);
+        return refusal.startsWith(DUPLICATE_ID);
     }
 }

@@ -19,7 +19,7 @@ final class ReplicaAssignment {
     /** Whether {@link #known} is committed metadata, rather than what was found on the disk. */
     private boolean isMetadataCommitted;
 
-    /** Whether {@link #known} is of a formed cluster and newer than this process, rather than history that a new disk replays. */
+    /** Whether {@link #known} is newer than this process, rather than history that a new disk replays. */
     private boolean isMetadataCurrent;
 
     private long nominatedEpoch;

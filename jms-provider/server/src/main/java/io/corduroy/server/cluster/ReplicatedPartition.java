@@ -2,7 +2,6 @@ package io.corduroy.server.cluster;
 
 import io.corduroy.broker.PartitionEngine;
 import io.corduroy.broker.Replication;
-import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.broker.state.AccessState;
 import io.corduroy.log.PartitionLog;
 import io.corduroy.log.ReadTask;
@@ -14,6 +13,7 @@ import io.corduroy.replication.LogHistory;
 import io.corduroy.replication.Membership;
 import io.corduroy.replication.PeerMessage;
 import io.corduroy.replication.Promise;
+import io.corduroy.replication.Release;
 import io.corduroy.replication.Replica;
 import io.corduroy.replication.ReplicaConfig;
 import io.corduroy.replication.ReplicaOutbox;
@@ -94,7 +94,7 @@ final class ReplicatedPartition implements ReplicaOutbox, Replication, ReplicaSi
 
     private Runnable whenResigned = () -> {};
     private volatile boolean isCopying;
-    private final AtomicInteger level = new AtomicInteger(ClusterLevel.L1);
+    private final AtomicInteger level = new AtomicInteger(Release.LEVEL_FLOOR);
 
     /** Opens a partition's logs and creates its engine. */
     interface Opening {

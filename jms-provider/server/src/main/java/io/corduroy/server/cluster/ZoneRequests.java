@@ -1,6 +1,5 @@
 package io.corduroy.server.cluster;
 
-import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.metadata.ClusterImage;
 import io.corduroy.metadata.ClusterImage.Node;
 import io.corduroy.metadata.ClusterImage.Partition;
@@ -23,9 +22,7 @@ final class ZoneRequests {
 
     /** The zone of a {@code cluster.leader-zone} request; empty for no preference. */
     static String leaderZone(AdminRequest request, ClusterImage known) throws InvalidArgumentException {
-        if (known.releases().level() < Zones.LEVEL) {
-            throw new InvalidArgumentException(ClusterLevel.required("a leader zone", Zones.LEVEL));
-        }
+        GrowthRequests.requireFormed(known);
         String zone = request.required(AdminArgument.ZONE);
         if (zone.equals(ZoneName.NONE)) {
             return "";

@@ -271,13 +271,13 @@ class ClusterAdminTest {
     }
 
     @Test
-    void growthAndTheReplicationFactorNeedLevel2() {
-        image = running(image, 1, 2, 2, 2);
+    void growthAndTheReplicationFactorWaitUntilTheClusterHasFormed() {
+        image = running(image, 0, 9, 9, 9);
 
         assertThatThrownBy(() -> ask(AdminVerb.CLUSTER_GROW, "partition-count", "2"))
-                .hasMessageContaining("level 2");
+                .hasMessageContaining("not joined");
         assertThatThrownBy(() -> ask(AdminVerb.CLUSTER_REPLICATION_FACTOR, "factor", "3"))
-                .hasMessageContaining("level 2");
+                .hasMessageContaining("not joined");
         assertThat(proposed).isEmpty();
     }
 

@@ -7,6 +7,7 @@ import io.corduroy.metadata.Releases;
 import io.corduroy.replication.Release;
 import io.corduroy.replication.VersionRange;
 import io.corduroy.replication.wire.PeerFrame.Hello;
+import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -201,18 +202,31 @@ class PeerAdmissionTest {
     }
 
     @Test
-    void letsOlderReleasesInUntilTheClusterIsUpgraded() {
-        Hello old = runs(1, release(1, 1), 1);
-        Hello young = runs(2, release(1, 2), 1);
-        assertThat(at(1, young).admit("a", old)).isEmpty();
+    void letsThePreviousReleaseInUntilTheClusterIsUpgraded() {
+        Hello old = runs(1, release(1, 8), 8);
+        Hello young = runs(2, release(1, 9), 0);
+        assertThat(at(0, young).admit("a", old)).isEmpty();
+        assertThat(at(0, young).admit("a", runs(1, release(1, 8), 0)))
+                .as("a new cluster")
+                .isEmpty();
 
-        Optional<String> refused = at(2, young).admit("a", old);
+        Optional<String> refused = at(9, young).admit("a", old);
 
         assertThat(refused.orElseThrow())
-                .contains("node 1 runs 1.0 and reads level 1", "writes level 2", "upgrade node 1");
-        assertThat(at(1, old).incompatibility(runs(2, release(1, 2), 2)))
+                .contains("node 1 runs 8.0 and reads level 1 to 8", "writes level 9", "upgrade node 1");
+        assertThat(at(8, old).incompatibility(runs(2, release(1, 9), 9)))
                 .as("the old one may not know of it yet")
                 .isEqualTo(refused);
+    }
+
+    @Test
+    void belowTheFloorAcceptsNoOlderRelease() {
+        PeerAdmission young = at(0, runs(2, release(1, 9), 0));
+
+        assertThat(List.of(runs(1, release(1, 7), 7), runs(1, release(1, 7), 0), runs(1, release(1, 8), 7)))
+                .allSatisfy(old -> assertThat(young.admit("a", old).orElseThrow())
+                        .contains("stop all nodes, then start them all with 9.0", "one by one with 0.8.0"));
+        assertThat(young.admit("a", runs(1, release(1, 9), 7))).isEmpty();
     }
 
     @Test

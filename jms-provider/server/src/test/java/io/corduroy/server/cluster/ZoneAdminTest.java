@@ -120,16 +120,16 @@ class ZoneAdminTest {
     }
 
     @Test
-    void theLeaderZoneMustExistAndNeedsLevel3() throws Exception {
+    void theLeaderZoneMustExistInAFormedCluster() throws Exception {
         ask(AdminVerb.CLUSTER_LEADER_ZONE, Map.of("zone", "b"));
         ask(AdminVerb.CLUSTER_LEADER_ZONE, Map.of("zone", "none"));
         assertThatThrownBy(() -> ask(AdminVerb.CLUSTER_LEADER_ZONE, Map.of("zone", "B")))
                 .hasMessage("no node is in zone B; the zones are [a, b, c]");
         assertThatThrownBy(() -> ask(AdminVerb.CLUSTER_LEADER_ZONE, Map.of("zone", "")))
                 .hasMessageContaining("up to 63 letters");
-        level = 2;
+        level = 0;
         assertThatThrownBy(() -> ask(AdminVerb.CLUSTER_LEADER_ZONE, Map.of("zone", "b")))
-                .hasMessageContaining("cluster level 3");
+                .hasMessageContaining("not joined");
 
         assertThat(proposed).containsExactly(new Fact.LeaderZone("b"), new Fact.LeaderZone(""));
     }
