@@ -1,7 +1,6 @@
 package io.corduroy.simulation;
 
 import io.corduroy.broker.BrokerConfig;
-import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.log.LogConfig;
 import io.corduroy.simulation.gateway.GatewayMutant;
 import io.corduroy.simulation.gateway.GatewayWorkload;
@@ -21,8 +20,6 @@ import java.util.Map;
 
 /** One run of gateways, their clients and a broker. */
 public final class GatewaySimulation implements Run {
-    private static final long SECOND_US = 1_000_000;
-
     private final World world;
     private final Totals totals = new Totals();
     private final SimulatedNode node;
@@ -69,9 +66,6 @@ public final class GatewaySimulation implements Run {
 
     @Override
     public GatewaySimulation run() {
-        while (world.clusterLevel() < ClusterLevel.L4) { // the gateway needs it
-            world.run(world.nowUs() + SECOND_US);
-        }
         node.calmDown();
         world.after(0, node::start);
         workload.run();

@@ -1,7 +1,6 @@
 package io.corduroy.simulation;
 
 import io.corduroy.broker.BrokerConfig;
-import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSettings;
 import io.corduroy.protocol.InvalidArgumentException;
@@ -23,7 +22,7 @@ final class Layouts {
 
     static NodeSettings among(World world, NodeSettings settings) {
         Chance chance = world.chance("layouts");
-        if (world.clusterLevel() < ClusterLevel.L2 || !chance.oneIn(3)) {
+        if (!chance.oneIn(3)) {
             return settings;
         }
         List<List<Integer>> variants = Stream.generate(

@@ -1,6 +1,5 @@
 package io.corduroy.simulation;
 
-import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.simulation.application.Scenario;
 import io.corduroy.simulation.node.NodeSettings;
 import io.corduroy.simulation.world.Chance;
@@ -8,13 +7,13 @@ import io.corduroy.simulation.world.World;
 import java.util.List;
 import java.util.Map;
 
-/** Gives one queue a low limit at which producers block, in one of three runs that start at a cluster level that allows it. */
+/** Gives one queue a low limit at which producers block, in one of three runs. */
 final class LimitedQueue {
     private LimitedQueue() {}
 
     static NodeSettings among(World world, NodeSettings settings) {
         Chance chance = world.chance("limited queue");
-        if (world.clusterLevel() < ClusterLevel.L3 || !chance.oneIn(3)) {
+        if (!chance.oneIn(3)) {
             return settings;
         }
         return settings.withDestinations(

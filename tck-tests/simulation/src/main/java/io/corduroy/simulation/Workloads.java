@@ -8,7 +8,6 @@ import io.corduroy.simulation.kafka.KafkaWorkload;
 import io.corduroy.simulation.node.NodeSettings;
 import io.corduroy.simulation.routing.LimitsWorkload;
 import io.corduroy.simulation.routing.OlderTopicsWorkload;
-import io.corduroy.simulation.routing.RelayWorkload;
 import io.corduroy.simulation.routing.RoutingWorkload;
 import io.corduroy.simulation.routing.RulesWorkload;
 import io.corduroy.simulation.script.Feature;
@@ -31,11 +30,7 @@ final class Workloads {
 
     static World worldOf(Mix mix, long seed, boolean keepsTrace) {
         // Zones are repaired under load, and a replica with tiny windows stores less than the applications send.
-        World world = new World(seed, keepsTrace, mix != Mix.ZONES);
-        if (mix == Mix.SELECTORS) {
-            world.upgradeEarly();
-        }
-        return world;
+        return new World(seed, keepsTrace, mix != Mix.ZONES);
     }
 
     /** The longest record of a run's logs. */
@@ -91,7 +86,6 @@ final class Workloads {
         if (mix.has(Feature.ROUTING, seed)) {
             population.add(new RoutingWorkload(stage).start());
             population.add(new OlderTopicsWorkload(stage).start());
-            population.add(new RelayWorkload(stage).start());
         }
         if (mix == Mix.RULES) {
             population.add(new RulesWorkload(stage).start());

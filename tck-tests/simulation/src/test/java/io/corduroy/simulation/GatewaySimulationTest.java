@@ -3,8 +3,7 @@ package io.corduroy.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.openwire.wire.Command.MessageAck;
-import io.corduroy.protocol.ProtocolVersion;
-import io.corduroy.protocol.frame.ClientFrame.Hello;
+import io.corduroy.protocol.frame.ClientFrame.Credit;
 import io.corduroy.protocol.frame.Frame;
 import io.corduroy.simulation.gateway.GatewayMutant;
 import io.corduroy.simulation.script.Mix;
@@ -98,17 +97,8 @@ class GatewaySimulationTest {
         assertNoticed("invariant 16", new GatewayMutant() {
             @Override
             public Frame toBroker(Frame frame) {
-                return frame instanceof Hello hello
-                        ? new Hello(
-                                hello.minVersion(),
-                                ProtocolVersion.V4,
-                                hello.instance(),
-                                hello.clientId(),
-                                hello.user(),
-                                hello.password(),
-                                hello.heartbeatMs(),
-                                hello.resumable(),
-                                hello.product())
+                return frame instanceof Credit credit && credit.add() == 0
+                        ? new Credit(credit.partition(), credit.consumerId(), 1, credit.byteLimit(), credit.withdrawn())
                         : frame;
             }
         });

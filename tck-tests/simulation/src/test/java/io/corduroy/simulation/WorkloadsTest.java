@@ -33,7 +33,6 @@ class WorkloadsTest {
                 "composites over partitions CONFIRMED",
                 "deliveries from topics that are older than their pattern",
                 "sends to topics that were gathered in use",
-                "deliveries on the home of a gathered topic",
                 "forwarded messages");
         List<String> groups = List.of(
                 "group assignments",

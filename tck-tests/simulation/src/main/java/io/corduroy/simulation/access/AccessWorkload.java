@@ -62,8 +62,7 @@ public final class AccessWorkload implements Workload {
     }
 
     public AccessWorkload start() {
-        stage.atLevel2(
-                () -> stage.connect("", connection -> Destinations.create(connection, List.of(queue), this::enforce)));
+        stage.connect("", connection -> Destinations.create(connection, List.of(queue), this::enforce));
         return this;
     }
 

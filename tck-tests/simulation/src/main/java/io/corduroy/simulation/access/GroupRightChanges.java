@@ -1,6 +1,5 @@
 package io.corduroy.simulation.access;
 
-import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.protocol.group.GroupError;
 import io.corduroy.protocol.group.GroupReader;
@@ -30,7 +29,7 @@ final class GroupRightChanges {
     void start() {
         Runnable connect = () -> stage.connect(USER, this::commit);
         Runnable consume = () -> editor.change(true, "user:" + USER, "consume", "topic:any", connect);
-        stage.atLevel(ClusterLevel.L4, () -> editor.change(true, "user:owner", "use-group", "reserved.*", consume));
+        editor.change(true, "user:owner", "use-group", "reserved.*", consume);
     }
 
     boolean isDone() {

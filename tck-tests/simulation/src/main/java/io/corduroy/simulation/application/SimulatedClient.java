@@ -13,7 +13,6 @@ import io.corduroy.client.engine.ReceiptRoute;
 import io.corduroy.client.engine.SendRuns;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.LaneRange;
-import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.Frame;
 import io.corduroy.protocol.frame.ServerFrame;
@@ -346,10 +345,7 @@ public final class SimulatedClient {
 
         @Override
         public void send(int link, ClientFrame frame) {
-            runs.send(
-                    link,
-                    frame,
-                    frame instanceof ClientFrame.Send send && engine.version(send.partition()) >= ProtocolVersion.V3);
+            runs.send(link, frame, frame instanceof ClientFrame.Send);
         }
 
         @Override

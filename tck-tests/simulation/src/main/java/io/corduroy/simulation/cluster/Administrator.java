@@ -3,7 +3,6 @@ package io.corduroy.simulation.cluster;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.metadata.ClusterImage;
 import io.corduroy.metadata.ClusterImage.Node;
-import io.corduroy.metadata.ClusterSettings;
 import io.corduroy.metadata.PartitionCounts;
 import io.corduroy.metadata.Placement;
 import io.corduroy.protocol.AdminArgument;
@@ -93,10 +92,8 @@ public final class Administrator {
     // Commands
 
     private void addPartitions() {
-        if (world.clusterLevel() >= ClusterSettings.LEVEL) {
-            int total = cluster.settings.partitions() + growth.between(1, MOST_ADDED_PARTITIONS);
-            ask(AdminVerb.CLUSTER_GROW, Map.of(AdminArgument.PARTITION_COUNT, total));
-        }
+        int total = cluster.settings.partitions() + growth.between(1, MOST_ADDED_PARTITIONS);
+        ask(AdminVerb.CLUSTER_GROW, Map.of(AdminArgument.PARTITION_COUNT, total));
     }
 
     /** Each attempt takes a new name, since an earlier one may still succeed. */

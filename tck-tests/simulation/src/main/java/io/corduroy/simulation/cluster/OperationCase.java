@@ -1,6 +1,5 @@
 package io.corduroy.simulation.cluster;
 
-import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
 import io.corduroy.protocol.AdminColumn;
@@ -60,9 +59,7 @@ final class OperationCase {
         this.name = name + "-";
         this.queue = new DestinationName(DestinationName.Kind.QUEUE, this.name + "a");
         this.kind = workload.chance.pick(List.of(Kind.values()));
-        this.delayed = Set.of(Kind.PURGE, Kind.MOVE, Kind.PAUSE).contains(kind)
-                && name.hashCode() % 2 == 0
-                && workload.stage.world.clusterLevel() >= ClusterLevel.L6;
+        this.delayed = Set.of(Kind.PURGE, Kind.MOVE, Kind.PAUSE).contains(kind) && name.hashCode() % 2 == 0;
     }
 
     /** Calls back when the response has come. */

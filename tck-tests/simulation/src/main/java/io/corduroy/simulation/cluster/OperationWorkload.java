@@ -1,6 +1,5 @@
 package io.corduroy.simulation.cluster;
 
-import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
 import io.corduroy.protocol.AdminRequest;
@@ -43,9 +42,8 @@ public final class OperationWorkload implements Workload {
         this.chance = stage.world.chance("operations");
     }
 
-    /** Below cluster level 3 operations are not atomic, so a run that begins there has none. */
     public OperationWorkload start() {
-        for (int i = 0; i < OPERATORS && stage.world.clusterLevel() >= ClusterLevel.L3; i++) {
+        for (int i = 0; i < OPERATORS; i++) {
             nextCase();
         }
         return this;

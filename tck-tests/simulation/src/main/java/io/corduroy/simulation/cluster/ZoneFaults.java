@@ -2,7 +2,6 @@ package io.corduroy.simulation.cluster;
 
 import io.corduroy.client.engine.Completion;
 import io.corduroy.metadata.ClusterImage;
-import io.corduroy.metadata.ClusterSettings;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.ZoneName;
@@ -123,9 +122,7 @@ public final class ZoneFaults {
                     () -> sees(
                             witness,
                             health -> health.partitions().stream().allMatch(each -> isLedWithout(each, zone))));
-            if (world.clusterLevel() >= ClusterSettings.LEVEL) {
-                requireWrites(witness, zone);
-            }
+            requireWrites(witness, zone);
             if (!world.violations().isEmpty()) {
                 return;
             }

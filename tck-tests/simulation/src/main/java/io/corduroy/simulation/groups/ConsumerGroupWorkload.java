@@ -1,6 +1,5 @@
 package io.corduroy.simulation.groups;
 
-import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.protocol.group.ConsumerHeartbeat.TopicSize;
 import io.corduroy.protocol.group.MemberPartition;
 import io.corduroy.simulation.script.Stage;
@@ -54,7 +53,7 @@ public final class ConsumerGroupWorkload implements Workload {
             members.add(member);
             member.beat();
         });
-        stage.world.after(chance.between(0L, 1_000_000L), () -> stage.atLevel(ClusterLevel.L5, join));
+        stage.world.after(chance.between(0L, 1_000_000L), join);
     }
 
     void onEnded(HeartbeatingMember member) {

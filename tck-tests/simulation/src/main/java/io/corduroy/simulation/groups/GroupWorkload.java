@@ -1,6 +1,5 @@
 package io.corduroy.simulation.groups;
 
-import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.simulation.script.Stage;
 import io.corduroy.simulation.script.Workload;
 import io.corduroy.simulation.world.Chance;
@@ -32,10 +31,7 @@ public final class GroupWorkload implements Workload {
         for (int i = chance.between(2, 4); i > 0; i--) {
             add(chance.oneIn(2) ? "" : "static " + i);
         }
-        stage.atLevel(
-                ClusterLevel.L4,
-                () -> stage.connect(
-                        "", connection -> new RetiredStream(stage, connection, () -> retired = true).start()));
+        stage.connect("", connection -> new RetiredStream(stage, connection, () -> retired = true).start());
         return this;
     }
 
@@ -43,7 +39,7 @@ public final class GroupWorkload implements Workload {
     void add(String instanceId) {
         running++;
         Runnable join = () -> stage.connect("", connection -> new SimulatedMember(this, connection, instanceId).join());
-        stage.world.after(chance.between(0L, 500_000L), () -> stage.atLevel2(join));
+        stage.world.after(chance.between(0L, 500_000L), join);
     }
 
     void onMemberEnded() {

@@ -225,7 +225,7 @@ final class SimulatedMember {
         return GroupRequest.of(operation, group.name, generation, GroupMember.named(id, instanceId));
     }
 
-    /** @param pending runs if the outcome is unknown, or the cluster level is still too low */
+    /** @param pending runs if the outcome is unknown */
     private void call(GroupRequest request, Runnable pending, Consumer<GroupResponse> responded) {
         call(connection, request, pending, responded);
     }

@@ -1,6 +1,5 @@
 package io.corduroy.simulation.kafka;
 
-import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.simulation.records.Cleanup;
 import io.corduroy.simulation.records.PartitionModel;
 import io.corduroy.simulation.script.ScriptedConnection;
@@ -62,7 +61,7 @@ public final class KafkaWorkload implements Workload {
 
     public KafkaWorkload start() {
         KafkaClient client = new KafkaClient(stage, "administrator");
-        stage.shared.atLevel(ClusterLevel.L3, () -> stage.shared.connect("", admin -> create(admin, client, 0)));
+        stage.shared.connect("", admin -> create(admin, client, 0));
         return this;
     }
 

@@ -118,7 +118,15 @@ final class ListenerSession implements LinkEnd {
     public void onOpened() {
         acceptedMs = nodeClock.getAsLong();
         side.send(new ClientFrame.Hello(
-                ProtocolVersion.V2, ProtocolVersion.NEWEST, instance, "", "", "", 0, false, "simulated Kafka client"));
+                ProtocolVersion.OLDEST,
+                ProtocolVersion.NEWEST,
+                instance,
+                "",
+                "",
+                "",
+                0,
+                false,
+                "simulated Kafka client"));
     }
 
     @Override

@@ -54,7 +54,7 @@ final class MirrorLink implements LinkEnd {
     public void onOpened() {
         ClientInstanceId instance = new ClientInstanceId(chance.between(1, Long.MAX_VALUE - 1), 0);
         side.send(new ClientFrame.Hello(
-                ProtocolVersion.V3, ProtocolVersion.NEWEST, instance, "", "", "", 0, false, MirrorRequest.PRODUCT));
+                ProtocolVersion.OLDEST, ProtocolVersion.NEWEST, instance, "", "", "", 0, false, MirrorRequest.PRODUCT));
     }
 
     @Override

@@ -44,7 +44,7 @@ public final class SimulatedPartition {
 
     private final DispatchChecker watch;
 
-    /** Virtual topics need one. The other runs keep dead letters on their partition, as cluster level 1 does. */
+    /** Virtual topics need one. The other runs keep dead letters on their partition. */
     private final Optional<Forwarder> forwarder;
 
     private final PassFaults passes;

@@ -231,8 +231,7 @@ public final class Replayer implements Workload {
                 },
                 failure -> {
                     ledger.totals().count("forks failed with " + failure.code());
-                    boolean excused = failure.text().contains("cluster level")
-                            || (mayHaveDiscarded() && failure.text().contains("retained range"));
+                    boolean excused = mayHaveDiscarded() && failure.text().contains("retained range");
                     if (failure.code() == ErrorCode.INVALID_ARGUMENT && !excused) {
                         world.violated("replay: a valid fork was refused: " + failure);
                     }

@@ -1,6 +1,5 @@
 package io.corduroy.simulation.routing;
 
-import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.client.engine.ConsumerSpec;
 import io.corduroy.client.engine.Delivery;
 import io.corduroy.client.engine.Failure;
@@ -53,16 +52,14 @@ public final class LimitsWorkload implements Workload {
 
     /** How messages reach the limited queue, and its policy. */
     private enum Way {
-        SENT_TO_RING(ClusterLevel.L3, "drop-oldest"),
-        SENT_TO_DAM(ClusterLevel.L3, "reject"),
-        MOVED_TO_RING(ClusterLevel.L3, "drop-oldest"),
-        BOUND_TO_RING(ClusterLevel.L5, "drop-oldest");
+        SENT_TO_RING("drop-oldest"),
+        SENT_TO_DAM("reject"),
+        MOVED_TO_RING("drop-oldest"),
+        BOUND_TO_RING("drop-oldest");
 
-        final int level;
         final String overflow;
 
-        Way(int level, String overflow) {
-            this.level = level;
+        Way(String overflow) {
             this.overflow = overflow;
         }
     }
@@ -80,7 +77,7 @@ public final class LimitsWorkload implements Workload {
             if (way == Way.SENT_TO_RING || chance.oneIn(2)) {
                 Script script = new Script(way);
                 scripts.add(script);
-                stage.atLevel(way.level, () -> stage.connect("", script::create));
+                stage.connect("", script::create);
             }
         }
         return this;
@@ -104,7 +101,7 @@ public final class LimitsWorkload implements Workload {
         private long reportedBytes;
         private int round;
         private int session = ScriptedConnection.SESSION;
-        private String doing = "waiting for the cluster level";
+        private String doing = "connecting";
 
         Script(Way way) {
             this.way = way;
@@ -164,7 +161,7 @@ public final class LimitsWorkload implements Workload {
             send(publisher, chance.between(limitBytes / 2, 3 * limitBytes / 2));
         }
 
-        /** Every selector takes every message, so none may be missed. Below cluster level 7 it is refused. */
+        /** Every selector takes every message, so none may be missed. */
         private void replaceSelector(ScriptedConnection connection) {
             administer(
                     connection,

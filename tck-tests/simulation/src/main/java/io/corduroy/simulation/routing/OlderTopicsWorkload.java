@@ -1,6 +1,5 @@
 package io.corduroy.simulation.routing;
 
-import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.client.engine.Failure;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ProtocolVersion;
@@ -14,7 +13,6 @@ import io.corduroy.simulation.world.Chance;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -26,9 +24,6 @@ import java.util.function.Consumer;
 public final class OlderTopicsWorkload implements Workload {
     private static final long FIRST_NUMBER = 7L << 40;
     private static final String PREFIX = "older.";
-
-    /** A setting of cluster level 3, so that no topic is created while its partition is still at a lower level. */
-    private static final Map<String, String> OF_LEVEL_3 = Map.of("redelivery-blocking", "true");
 
     private final Stage stage;
     private final Chance chance;
@@ -56,14 +51,12 @@ public final class OlderTopicsWorkload implements Workload {
     }
 
     public OlderTopicsWorkload start() {
-        stage.atLevel(
-                ClusterLevel.L3,
-                () -> stage.connect("", admin -> Destinations.create(admin, topics, OF_LEVEL_3, this::onCreated)));
+        stage.connect("", admin -> Destinations.create(admin, topics, this::onCreated));
         return this;
     }
 
     private void onCreated() {
-        senders.forEach(sender -> sender.start(ProtocolVersion.NEWEST));
+        senders.forEach(sender -> sender.start(chance.between(ProtocolVersion.V8, ProtocolVersion.NEWEST)));
         long firstUs = chance.between(0L, 500_000L);
         stage.world.after(firstUs, () -> subscribe(patterns.get(0), () -> subscribe(topics.get(0), () -> {})));
         stage.world.after(firstUs + chance.delayUs(5_000), () -> subscribe(patterns.get(1), () -> {}));

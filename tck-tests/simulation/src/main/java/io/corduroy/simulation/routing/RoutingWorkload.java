@@ -41,12 +41,12 @@ public final class RoutingWorkload implements Workload {
     public RoutingWorkload start() {
         List<DestinationName> all = Stream.concat(topology.topics.stream(), topology.queues().stream())
                 .toList();
-        stage.atLevel2(() -> stage.connect(
+        stage.connect(
                 "",
                 connection -> Destinations.create(connection, all, () -> {
                     topology.queues().forEach(this::consume);
                     bind(connection, 0);
-                })));
+                }));
         return this;
     }
 

@@ -1,6 +1,5 @@
 package io.corduroy.simulation.routing;
 
-import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.ConsumerSpec;
 import io.corduroy.client.engine.Delivery;
@@ -91,10 +90,7 @@ public final class RulesWorkload implements Workload {
     public RulesWorkload start() {
         List<DestinationName> lasting =
                 Stream.concat(Stream.of(feed), boundQueues.stream()).toList();
-        stage.atLevel(
-                ClusterLevel.L5,
-                () -> stage.connect(
-                        "", connection -> Destinations.create(connection, lasting, () -> bind(connection, 0))));
+        stage.connect("", connection -> Destinations.create(connection, lasting, () -> bind(connection, 0)));
         return this;
     }
 
@@ -133,7 +129,7 @@ public final class RulesWorkload implements Workload {
         briefQueues.forEach(queue ->
                 stage.connect("", connection -> visit(connection, queue, ScriptedConnection.SESSION + 1)));
         for (int i = 0; i < senders; i++) {
-            stage.connectWith(chance.oneIn(12) ? ProtocolVersion.V4 : ProtocolVersion.NEWEST, connection -> {
+            stage.connectWith(chance.oneIn(12) ? ProtocolVersion.V8 : ProtocolVersion.NEWEST, connection -> {
                 Publisher publisher = new Publisher(connection);
                 publisher.resolve(targets, true, () -> send(publisher, 0));
             });

@@ -1,6 +1,5 @@
 package io.corduroy.simulation.script;
 
-import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.client.engine.EngineConfig;
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.ProtocolVersion;
@@ -19,7 +18,6 @@ public final class Stage {
     private static final long FIRST_ANONYMOUS = 1L << 20;
 
     private static final long FIRST_NAMED = 2L << 20;
-    private static final long LEVEL_POLL_US = 100_000;
 
     public final World world;
     public final Totals totals;
@@ -56,19 +54,6 @@ public final class Stage {
      */
     public static boolean isRevocable(ClientInstanceId client, ServerFrame frame) {
         return frame instanceof ServerFrame.Deliver && !client.isInternal() && client.low() >= FIRST_NAMED;
-    }
-
-    /** Runs an action once the run allows a cluster level, which the nodes reach a little later. */
-    public void atLevel(int level, Runnable action) {
-        if (world.clusterLevel() >= level) {
-            action.run();
-        } else {
-            world.after(LEVEL_POLL_US, () -> atLevel(level, action));
-        }
-    }
-
-    public void atLevel2(Runnable action) {
-        atLevel(ClusterLevel.L2, action);
     }
 
     /** The monotonic clock of the node at an address. */

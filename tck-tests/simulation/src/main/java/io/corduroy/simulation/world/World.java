@@ -28,7 +28,6 @@ public final class World {
     private long happened;
     private Runnable aimedFault = () -> {};
     private long upgradeAtUs;
-    private final int firstLevel;
     private final Set<Ingredient> ingredients;
 
     /** A world in which no threshold shrinks, for a test that counts what the product's defaults cost. */
@@ -44,25 +43,7 @@ public final class World {
         this.seed = seed;
         thresholds = new Thresholds(seed, mayShrink);
         Chance upgrade = new Chance(seed, "upgrade");
-        if (upgrade.oneIn(4)) {
-            upgradeAtUs = upgrade.between(1L, 5_000_000L);
-            firstLevel = upgrade.oneIn(2) ? ClusterLevel.L1 : ClusterLevel.L2;
-        } else if (upgrade.oneIn(6)) {
-            upgradeAtUs = upgrade.between(1L, 5_000_000L);
-            firstLevel = ClusterLevel.L3;
-        } else if (upgrade.oneIn(5)) {
-            upgradeAtUs = upgrade.between(1L, 5_000_000L);
-            firstLevel = ClusterLevel.L4;
-        } else if (upgrade.oneIn(4)) {
-            upgradeAtUs = upgrade.between(1L, 5_000_000L);
-            firstLevel = ClusterLevel.L5;
-        } else if (upgrade.oneIn(3)) {
-            upgradeAtUs = upgrade.between(1L, 5_000_000L);
-            firstLevel = ClusterLevel.L6;
-        } else {
-            upgradeAtUs = upgrade.oneIn(2) ? upgrade.between(1L, 5_000_000L) : 0;
-            firstLevel = upgrade.oneIn(2) ? ClusterLevel.L7 : ClusterLevel.L8;
-        }
+        upgradeAtUs = upgrade.oneIn(5) ? upgrade.between(1L, 5_000_000L) : 0;
         this.trace = new Trace(keepsTrace);
         ingredients = Ingredient.draw(new Chance(seed, "ingredients"));
     }
@@ -90,9 +71,9 @@ public final class World {
         return seed;
     }
 
-    /** The highest cluster level allowed now: each older level starts one run in eight, which is upgraded on the way. */
+    /** The highest cluster level allowed now: one run in five starts at the previous level, and is upgraded on the way. */
     public int clusterLevel() {
-        return nowUs < upgradeAtUs ? firstLevel : ClusterLevel.NEWEST;
+        return nowUs < upgradeAtUs ? ClusterLevel.NEWEST - 1 : ClusterLevel.NEWEST;
     }
 
     /** Moves the upgrade into the first second, for a run whose subject needs the newest level. Call it before the run. */

@@ -57,9 +57,6 @@ class ZoneOutageTest {
         zones.cutOffEach();
 
         assertThat(world.violations()).isEmpty();
-        assertThat(world.clusterLevel())
-                .as("a level at which writes are probed")
-                .isGreaterThan(1);
         assertThat(cluster.metadata().partitions().values())
                 .hasSize(5)
                 .anyMatch(each -> each.replicas().contains(added.number));
