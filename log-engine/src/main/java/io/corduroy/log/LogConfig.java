@@ -84,44 +84,6 @@ public record LogConfig(
         require(diskFullRetryMs >= 0, "diskFullRetryMs must not be negative: " + diskFullRetryMs);
     }
 
-    /** With the default thresholds. */
-    public LogConfig(
-            long segmentBytes,
-            long firstSegmentBytes,
-            int maxBatchBytes,
-            int maxRecordBytes,
-            int alignmentBytes,
-            long tailCacheBytes,
-            long readCacheBytes,
-            long maxUnwrittenBytes,
-            int maxFlushBytes,
-            long writeBehindBytes,
-            int spareSegments,
-            int maxSpareSegments,
-            long reserveBytes,
-            double relocateBelowShare,
-            long diskFullRetryMs,
-            boolean isTransient) {
-        this(
-                segmentBytes,
-                firstSegmentBytes,
-                maxBatchBytes,
-                maxRecordBytes,
-                alignmentBytes,
-                tailCacheBytes,
-                readCacheBytes,
-                maxUnwrittenBytes,
-                maxFlushBytes,
-                writeBehindBytes,
-                spareSegments,
-                maxSpareSegments,
-                reserveBytes,
-                relocateBelowShare,
-                diskFullRetryMs,
-                isTransient,
-                LogTuning.DEFAULTS);
-    }
-
     /** Defaults for a durable log. */
     public static LogConfig durable() {
         return new LogConfig(
@@ -140,7 +102,8 @@ public record LogConfig(
                 16 * MIB,
                 0.2,
                 1_000,
-                false);
+                false,
+                LogTuning.DEFAULTS);
     }
 
     /** Defaults for a log that is empty after a restart. It never fsyncs and does not write short-lived records. */
@@ -161,7 +124,8 @@ public record LogConfig(
                 0,
                 0.2,
                 1_000,
-                true);
+                true,
+                LogTuning.DEFAULTS);
     }
 
     public LogConfig withSegmentBytes(long segment, long first) {

@@ -183,11 +183,6 @@ public final class PartitionLog {
         return tail.reserve(nowMs, recordCount, totalBytes);
     }
 
-    /** Appends empty records of one byte each. */
-    public void appendEmpty(int count) {
-        appendEmpty(count, false);
-    }
-
     /**
      * Appends empty records to the open batch, for which {@link #reserve} has made room.
      *

@@ -4,8 +4,8 @@
  * <p>The <em>owner</em> is the state machine that uses the log. {@code PartitionLog} and its parts run on the owner's
  * thread, and tasks do the blocking work on other threads. In names, {@code force} means fsync.
  *
- * <h2>The types by job</h2> They share one package because the public tasks and {@code PartitionLog} keep their package
- * for compatibility and use the package-private state of segments, batches and checkpoints.
+ * <h2>The types by job</h2> They share one package because the public tasks and {@code PartitionLog}
+ * use the package-private state of segments, batches and checkpoints.
  *
  * <ul>
  *   <li>Entry point: {@code PartitionLog}, {@code LogConfig} and the exceptions.

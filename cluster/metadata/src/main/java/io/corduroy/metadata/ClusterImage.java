@@ -58,8 +58,16 @@ public record ClusterImage(
     public static final int NOBODY = -1;
 
     /** The image of an empty log. */
-    public static final ClusterImage EMPTY =
-            new ClusterImage(0, 0, new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), false);
+    public static final ClusterImage EMPTY = new ClusterImage(
+            0,
+            0,
+            new TreeMap<>(),
+            new TreeMap<>(),
+            new TreeMap<>(),
+            false,
+            Releases.UNKNOWN,
+            ClusterSettings.NONE,
+            Zones.NONE);
 
     /**
      * A member of the cluster.
@@ -175,42 +183,6 @@ public record ClusterImage(
         nodes = Collections.unmodifiableNavigableMap(new TreeMap<>(nodes));
         left = Collections.unmodifiableNavigableMap(new TreeMap<>(left));
         partitions = Collections.unmodifiableNavigableMap(new TreeMap<>(partitions));
-    }
-
-    /** An image without zones. */
-    public ClusterImage(
-            long position,
-            long id,
-            NavigableMap<Integer, Node> nodes,
-            NavigableMap<Integer, Long> left,
-            NavigableMap<Integer, Partition> partitions,
-            boolean rebalancing,
-            Releases releases,
-            ClusterSettings settings) {
-        this(position, id, nodes, left, partitions, rebalancing, releases, settings, Zones.NONE);
-    }
-
-    /** An image of cluster level 1. */
-    public ClusterImage(
-            long position,
-            long id,
-            NavigableMap<Integer, Node> nodes,
-            NavigableMap<Integer, Long> left,
-            NavigableMap<Integer, Partition> partitions,
-            boolean rebalancing,
-            Releases releases) {
-        this(position, id, nodes, left, partitions, rebalancing, releases, ClusterSettings.NONE);
-    }
-
-    /** An image without release information. */
-    public ClusterImage(
-            long position,
-            long id,
-            NavigableMap<Integer, Node> nodes,
-            NavigableMap<Integer, Long> left,
-            NavigableMap<Integer, Partition> partitions,
-            boolean rebalancing) {
-        this(position, id, nodes, left, partitions, rebalancing, Releases.UNKNOWN);
     }
 
     /** This image with more records applied. */
@@ -515,12 +487,5 @@ public record ClusterImage(
     public boolean isPresent(int node) {
         Node known = nodes.get(node);
         return known != null && known.present();
-    }
-
-    /** Whether a partition is led by a node whose release does not know a cluster level. */
-    public boolean hasLeaderBelowLevel(int partition, int level) {
-        Partition known = partitions.get(partition);
-        Release release = known == null ? null : releases.byNode().get(known.leader());
-        return release != null && release.levels().newest() < level;
     }
 }

@@ -44,20 +44,10 @@ public final class RestingImage {
      * Makes this node the cluster's only member and the only replica of every partition. An existing cluster gets a new
      * ID; otherwise a cluster is formed. Nodes that join later do not receive the earlier records.
      *
-     * @param partitions the partition count without partition 0
      * @param disk a new disk ID, see {@link RestingReplica#claim}; also the ID of a new cluster
+     * @param replaced the ID of the cluster whose place a new one takes, or 0
      * @return the vote record, which must be saved before the log is used
      */
-    public Promise claim(int self, int partitions, long disk, long afterEpoch) throws IOException {
-        return claim(self, PartitionCounts.of(partitions), disk, afterEpoch);
-    }
-
-    /** The same for a node that may have added partitions. */
-    public Promise claim(int self, PartitionCounts ofNode, long disk, long afterEpoch) throws IOException {
-        return claim(self, ofNode, disk, afterEpoch, 0);
-    }
-
-    /** The same, where a new cluster takes the place of the one with the ID {@code replaced}, unless that is 0. */
     public Promise claim(int self, PartitionCounts ofNode, long disk, long afterEpoch, long replaced)
             throws IOException {
         PartitionCounts counts = image.settings().counts().map(ofNode::merge).orElse(ofNode);

@@ -20,6 +20,7 @@ import io.corduroy.metadata.Fact.Runs;
 import io.corduroy.metadata.Fact.Upgraded;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -151,7 +152,11 @@ class ClusterImageTest {
                 List.of(
                         new Report.OfReplica(1, 9, 0, 0, 2, Copies.UNKNOWN),
                         new Report.OfReplica(2, 9, 9, 7, -1, new Copies(5, List.of(3), List.of(1, 2), 7, List.of(3)))),
-                ClusterTwin.release(2));
+                ClusterTwin.release(2),
+                Map.of(),
+                "",
+                DiskCondition.HEALTHY,
+                true);
         ByteBuffer encoded = report.encode();
         ByteBuffer longer = ByteBuffer.allocate(encoded.remaining() + 20)
                 .put(encoded.duplicate())
@@ -197,15 +202,5 @@ class ClusterImageTest {
         assertThat(ClusterImage.replacementOf(4711, 0x0123456789abcdeeL)).isEqualTo(golden);
         assertThat(ClusterImage.hasReplaced(golden, 4711)).isTrue();
         assertThat(ClusterImage.hasReplaced(golden, 4712)).isFalse();
-    }
-
-    @Test
-    void knowsWhichPartitionsAnOlderReleaseLeads() {
-        ClusterImage image = EMPTY.with(HISTORY.subList(0, 10), 1)
-                .with(List.of(new Runs(1, ClusterTwin.release(1)), new Runs(2, ClusterTwin.release(2))), 2);
-
-        assertThat(image.hasLeaderBelowLevel(1, 2)).isTrue();
-        assertThat(image.hasLeaderBelowLevel(2, 2)).isFalse();
-        assertThat(image.hasLeaderBelowLevel(3, 2)).isFalse();
     }
 }

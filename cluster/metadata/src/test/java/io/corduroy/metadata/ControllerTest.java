@@ -196,7 +196,11 @@ class ControllerTest {
                             "",
                             "",
                             List.of(new OfReplica(1, 5, 0, 0, better, Copies.UNKNOWN)),
-                            ClusterTwin.release(FLOOR)),
+                            ClusterTwin.release(FLOOR),
+                            Map.of(),
+                            "",
+                            DiskCondition.HEALTHY,
+                            true),
                     0);
         }
 
@@ -233,7 +237,18 @@ class ControllerTest {
 
     private static Report reportOf(int node, long leadingEpoch, int better) {
         OfReplica replica = new OfReplica(1, 5, leadingEpoch, 100, better, Copies.UNKNOWN);
-        return new Report(node, 1, false, "", "", List.of(replica), ClusterTwin.release(FLOOR));
+        return new Report(
+                node,
+                1,
+                false,
+                "",
+                "",
+                List.of(replica),
+                ClusterTwin.release(FLOOR),
+                Map.of(),
+                "",
+                DiskCondition.HEALTHY,
+                true);
     }
 
     @Test

@@ -129,8 +129,19 @@ class GrowthTest {
         Controller controller = new Controller(0);
         controller.onView(List.of(1));
         controller.onReport(
-                Report.decode(
-                        new Report(1, 1, false, "a:1", "a:2", List.of(), ClusterTwin.release(8), addresses).encode()),
+                Report.decode(new Report(
+                                1,
+                                1,
+                                false,
+                                "a:1",
+                                "a:2",
+                                List.of(),
+                                ClusterTwin.release(8),
+                                addresses,
+                                "",
+                                DiskCondition.HEALTHY,
+                                true)
+                        .encode()),
                 0);
 
         assertThat(controller.decide(ClusterImage.EMPTY.with(List.of(new Fact.Upgraded(8)), 1), 0))

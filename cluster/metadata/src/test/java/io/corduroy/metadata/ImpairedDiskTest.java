@@ -92,7 +92,8 @@ class ImpairedDiskTest {
                 ClusterTwin.release(3),
                 Map.of(),
                 "eu-1",
-                new DiskCondition(State.STALLED, 5_000));
+                new DiskCondition(State.STALLED, 5_000),
+                true);
 
         assertThat(report.encode()).isEqualTo(ZonesTest.golden("Report-disk"));
         assertThat(Report.decode(ZonesTest.golden("Report-disk"))).isEqualTo(report);

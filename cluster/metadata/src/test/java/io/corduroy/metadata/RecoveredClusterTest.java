@@ -70,7 +70,18 @@ class RecoveredClusterTest {
         }
 
         Report report() {
-            return new Report(number, number, false, "", "", List.of(), Release.present("test"));
+            return new Report(
+                    number,
+                    number,
+                    false,
+                    "",
+                    "",
+                    List.of(),
+                    Release.present("test"),
+                    Map.of(),
+                    "",
+                    DiskCondition.HEALTHY,
+                    true);
         }
 
         /** Does something later, unless its log is another one by then. */
@@ -172,9 +183,9 @@ class RecoveredClusterTest {
     @Test
     void whoJoinsLearnsNothingOfTheClusterThatWas() throws IOException {
         SimulatedDisk left = new SimulatedDisk(1);
-        delayed(left).claim(1, 3, 4711, 0);
+        delayed(left).claim(1, PartitionCounts.of(3), 4711, 0, 0);
         assertThat(delayed(left).image().id()).isEqualTo(4711);
-        Promise vote = delayed(left).claim(1, 3, 99, 1_000);
+        Promise vote = delayed(left).claim(1, PartitionCounts.of(3), 99, 1_000, 0);
         Member first = new Member(1, left, vote);
         run(2_000);
 

@@ -30,7 +30,8 @@ class ZonesTest {
 
     @Test
     void recordsAndReportsKeepTheirFormat() throws IOException {
-        Report report = new Report(7, 9, false, "", "", List.of(), ClusterTwin.release(3), Map.of(), "eu-1");
+        Report report = new Report(
+                7, 9, false, "", "", List.of(), ClusterTwin.release(3), Map.of(), "eu-1", DiskCondition.HEALTHY, true);
 
         assertThat(new NodeZone(7, "eu-1").encode()).isEqualTo(golden("NodeZone"));
         assertThat(Fact.decode(golden("NodeZone"))).isEqualTo(new NodeZone(7, "eu-1"));

@@ -183,7 +183,6 @@ final class Elections {
     }
 
     void onVoteResponse(int from, VoteAnswer response, long nowNs) {
-        LostTail.asReport(response).ifPresent(report -> onTailReport(from, report));
         Election candidate = candidacy;
         boolean isResponse = candidate != null
                 && response.asked() == candidate.epoch()

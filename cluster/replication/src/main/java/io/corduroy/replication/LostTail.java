@@ -2,7 +2,6 @@ package io.corduroy.replication;
 
 import io.corduroy.log.CutMarker;
 import io.corduroy.replication.PeerMessage.TailReport;
-import io.corduroy.replication.PeerMessage.VoteAnswer;
 import io.corduroy.replication.PeerMessage.VoteRequest;
 import java.util.Comparator;
 import java.util.List;
@@ -24,7 +23,7 @@ import org.slf4j.LoggerFactory;
  */
 final class LostTail {
     private static final Logger LOG = LoggerFactory.getLogger(LostTail.class);
-    /** A pre-vote for this epoch changes nothing, and every release responds with the end of its log. */
+    /** A pre-vote for this epoch is a probe, to which a replica responds with the end of its log. */
     private static final long PROBE_EPOCH = 0;
 
     /** A probe claims one of these log ends. No log ends there, so no voter takes it for a rival in the first election. */
@@ -97,19 +96,6 @@ final class LostTail {
         long lastEpoch = copy.history().lastEpoch();
         return new TailReport(
                 epoch, probe.disk(), lastEpoch, copy.endPosition(), lastEpoch == ledEpoch, membership.voters());
-    }
-
-    /** An older release responds to a probe as to a pre-vote, and names no voters. */
-    static Optional<TailReport> asReport(VoteAnswer response) {
-        return response.asked() == PROBE_EPOCH
-                ? Optional.of(new TailReport(
-                        response.epoch(),
-                        response.candidate(),
-                        response.lastEpoch(),
-                        response.endPosition(),
-                        false,
-                        List.of()))
-                : Optional.empty();
     }
 
     /** A node that became a voter in the truncated batches and may lead. Possibly no other replica knows of it. */

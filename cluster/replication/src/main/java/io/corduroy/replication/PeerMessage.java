@@ -50,8 +50,7 @@ public sealed interface PeerMessage {
             implements PeerMessage {}
 
     /**
-     * The response to the probe of a replica that has truncated its tail. Older releases send a {@link VoteAnswer}
-     * instead.
+     * The response to the probe of a replica that has truncated its tail.
      *
      * @param probe the {@code disk} field of the probe
      * @param lastEpoch epoch at the end of the sender's log, and {@code endPosition} that end
@@ -107,7 +106,7 @@ public sealed interface PeerMessage {
      * @param forcedPosition the fsynced part of that; lower if the follower acknowledges before fsync
      * @param tryEpoch the highest epoch in the follower's log that is not above the request's {@code previousEpoch}
      * @param tryPosition where that epoch ends in the follower's log. If the logs match: where its reserve ends if its disk
-     *     is full, else 0. Older releases send 0 then, and do not read it
+     *     is full, else 0
      * @param sentNs send time of the newest request that this responds to
      * @param disk the follower's disk ID
      */

@@ -36,26 +36,6 @@ public record ReplicaConfig(
         }
     }
 
-    /** With the default thresholds. */
-    public ReplicaConfig(
-            long leaseNs,
-            long heartbeatNs,
-            int windowBytes,
-            int maxAppendBytes,
-            long keepBytes,
-            long copyBytesPerSecond,
-            boolean vouchesForWritten) {
-        this(
-                leaseNs,
-                heartbeatNs,
-                windowBytes,
-                maxAppendBytes,
-                keepBytes,
-                copyBytesPerSecond,
-                vouchesForWritten,
-                ReplicaTuning.DEFAULTS);
-    }
-
     /** Settings for a replica that acknowledges after fsync. */
     public ReplicaConfig(
             long leaseNs,
@@ -64,7 +44,15 @@ public record ReplicaConfig(
             int maxAppendBytes,
             long keepBytes,
             long copyBytesPerSecond) {
-        this(leaseNs, heartbeatNs, windowBytes, maxAppendBytes, keepBytes, copyBytesPerSecond, false);
+        this(
+                leaseNs,
+                heartbeatNs,
+                windowBytes,
+                maxAppendBytes,
+                keepBytes,
+                copyBytesPerSecond,
+                false,
+                ReplicaTuning.DEFAULTS);
     }
 
     /**

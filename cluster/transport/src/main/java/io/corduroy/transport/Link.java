@@ -198,42 +198,4 @@ public interface Link<F> {
     default void closeAfterQueued(String reason) {
         close(reason);
     }
-
-    /**
-     * The amount of unread data above which a link is crowded.
-     *
-     * @deprecated {@link #whenTransmitted(ObjLongConsumer)} applies it
-     */
-    @Deprecated
-    int CROWDED_BYTES = 12 << 10;
-
-    /**
-     * Runs an action when the frames are transmitted or the link has closed.
-     *
-     * @deprecated use {@link #whenTransmitted(ObjLongConsumer)}, which tells the two apart
-     */
-    @Deprecated
-    default void whenTransmitted(Runnable action) {
-        whenTransmitted((outcome, sharedWaitNs) -> action.run());
-    }
-
-    /**
-     * Whether more than 12 KiB sent on the socket may be unread. False if the peer does not report what it has read.
-     *
-     * @deprecated {@link #whenTransmitted(ObjLongConsumer)} takes this into account
-     */
-    @Deprecated
-    default boolean isCrowded() {
-        return false;
-    }
-
-    /**
-     * Whether other links of this process send on the same socket.
-     *
-     * @deprecated {@link #whenTransmitted(ObjLongConsumer)} reports the time spent waiting for them
-     */
-    @Deprecated
-    default boolean hasNeighbors() {
-        return false;
-    }
 }

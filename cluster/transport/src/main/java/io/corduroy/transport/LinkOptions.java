@@ -14,7 +14,6 @@ import java.util.Optional;
  * @param lowWaterMarkBytes queued bytes at which an unwritable link becomes writable again
  * @param highWaterMarkBytes queued bytes beyond which a link is not writable
  * @param lingerMs how long {@link Link#closeAfter} may take, apart from pauses of this process
- * @param tcpNoDelay whether small writes go out at once (they are already gathered per turn of the loop)
  * @param tls empty for plain TCP
  * @param secret what both ends must know before a frame is read; empty for none
  */
@@ -27,7 +26,6 @@ public record LinkOptions(
         int lowWaterMarkBytes,
         int highWaterMarkBytes,
         int lingerMs,
-        boolean tcpNoDelay,
         Optional<TlsOptions> tls,
         Optional<SharedSecret> secret) {
 
@@ -40,7 +38,6 @@ public record LinkOptions(
             256 * 1024,
             1024 * 1024,
             2_000,
-            true,
             Optional.empty(),
             Optional.empty());
 
@@ -60,7 +57,7 @@ public record LinkOptions(
 
     /**
      * 5 s to connect, 10 s and 16 KiB for the handshake, disconnect after 30 s of silence, heartbeat after 10 s, water marks
-     * 256 KiB and 1 MiB, 2 s for a last frame, no delay, no TLS, no secret.
+     * 256 KiB and 1 MiB, 2 s for a last frame, no TLS, no secret.
      */
     public static LinkOptions defaults() {
         return DEFAULTS;
@@ -77,7 +74,6 @@ public record LinkOptions(
                 lowWaterMarkBytes,
                 highWaterMarkBytes,
                 lingerMs,
-                tcpNoDelay,
                 tls,
                 secret);
     }
@@ -93,7 +89,6 @@ public record LinkOptions(
                 lowWaterMarkBytes,
                 highWaterMarkBytes,
                 lingerMs,
-                tcpNoDelay,
                 tls,
                 secret);
     }
@@ -109,7 +104,6 @@ public record LinkOptions(
                 lowWaterMarkBytes,
                 highWaterMarkBytes,
                 lingerMs,
-                tcpNoDelay,
                 tls,
                 secret);
     }
@@ -125,7 +119,6 @@ public record LinkOptions(
                 lowBytes,
                 highBytes,
                 lingerMs,
-                tcpNoDelay,
                 tls,
                 secret);
     }
@@ -141,23 +134,6 @@ public record LinkOptions(
                 lowWaterMarkBytes,
                 highWaterMarkBytes,
                 timeMs,
-                tcpNoDelay,
-                tls,
-                secret);
-    }
-
-    /** The same with or without Nagle's algorithm. */
-    public LinkOptions withTcpNoDelay(boolean noDelay) {
-        return new LinkOptions(
-                connectTimeoutMs,
-                handshakeTimeoutMs,
-                handshakeMaxFrameBytes,
-                readIdleMs,
-                writeIdleMs,
-                lowWaterMarkBytes,
-                highWaterMarkBytes,
-                lingerMs,
-                noDelay,
                 tls,
                 secret);
     }
@@ -173,7 +149,6 @@ public record LinkOptions(
                 lowWaterMarkBytes,
                 highWaterMarkBytes,
                 lingerMs,
-                tcpNoDelay,
                 Optional.of(options),
                 secret);
     }
@@ -189,7 +164,6 @@ public record LinkOptions(
                 lowWaterMarkBytes,
                 highWaterMarkBytes,
                 lingerMs,
-                tcpNoDelay,
                 tls,
                 Optional.of(known));
     }

@@ -48,15 +48,4 @@ public interface Loop extends Executor {
     default long nowNs() {
         return System.nanoTime();
     }
-
-    /**
-     * A clock like {@link #nowNs} that advances only during turns, as each ends. A loop that does not measure this counts as
-     * always busy. Call on the loop's thread only.
-     *
-     * @deprecated no loop measures this any more
-     */
-    @Deprecated
-    default long busyNs() {
-        return nowNs();
-    }
 }

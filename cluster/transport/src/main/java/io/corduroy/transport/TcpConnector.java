@@ -37,7 +37,7 @@ final class TcpConnector {
         this.bootstrap = new Bootstrap()
                 .group(loop.netty())
                 .channelFactory((ChannelFactory<Channel>) loop.sockets()::newChannel)
-                .option(ChannelOption.TCP_NODELAY, options.tcpNoDelay())
+                .option(ChannelOption.TCP_NODELAY, true)
                 // Lets a local server that restarts bind its port even if the system gave it to this socket meanwhile.
                 .option(ChannelOption.SO_REUSEADDR, true)
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, options.connectTimeoutMs())

@@ -106,7 +106,7 @@ public final class TcpTransport<F> {
                         }
                     }
                 })
-                .childOption(ChannelOption.TCP_NODELAY, options.tcpNoDelay())
+                .childOption(ChannelOption.TCP_NODELAY, true)
                 .childOption(ChannelOption.AUTO_CLOSE, false) // a failed write leaves the input readable
                 .childHandler(new ChannelInitializer<SocketChannel>() {
                     @Override

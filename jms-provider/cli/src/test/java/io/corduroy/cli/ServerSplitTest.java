@@ -17,7 +17,6 @@ import io.corduroy.protocol.MessageIdentity;
 import io.corduroy.protocol.MetadataImage;
 import io.corduroy.server.DirectorySplit;
 import io.corduroy.server.Node;
-import io.corduroy.server.NodeAtRest;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.config.Settings;
 import io.corduroy.transport.LocalPorts;
@@ -376,7 +375,7 @@ class ServerSplitTest {
 
     @Test
     @Tag("full")
-    void aRestoreOfASplitSiteKeepsIdsApartAndEpochsTogether() throws Exception {
+    void aRestoreOfASplitSiteKeepsIdsApart() throws Exception {
         start("old");
         ask("backup first");
         stop();
@@ -399,15 +398,6 @@ class ServerSplitTest {
                                 >>> 53)
                         .isEqualTo(log);
             }
-        }
-        stop();
-        try (NodeAtRest node = NodeAtRest.open(
-                NodeConfig.defaults().with(Settings.NODE_DATA, Optional.of(directory.resolve("new"))))) {
-            assertThat(node.look().stream()
-                            .map(copy -> copy.epoch() / MetadataImage.SKIPPED_EPOCHS)
-                            .distinct())
-                    .as("released clients take a lower epoch of the same log ID for an older history")
-                    .hasSize(1);
         }
     }
 

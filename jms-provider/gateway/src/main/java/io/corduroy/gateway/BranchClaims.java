@@ -52,9 +52,8 @@ final class BranchClaims {
         context.serve(query, this::onQuery);
     }
 
-    /** Below the level, an older node would claim the branch without its user. */
     OpenBranches.Key keyOf(String user, BranchId id) {
-        return new OpenBranches.Key(context.keepsBranchesByUser() ? user : "", id);
+        return new OpenBranches.Key(user, id);
     }
 
     boolean appliesTo(BranchId id) {

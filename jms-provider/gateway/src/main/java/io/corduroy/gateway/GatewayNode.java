@@ -58,9 +58,6 @@ public interface GatewayNode extends ListenerContext.Queries {
     /** Whether each of the cluster's other nodes is online. */
     Map<Integer, Boolean> otherNodes();
 
-    /** Whether all nodes tell the XA branches of different users apart. */
-    boolean keepsBranchesByUser();
-
     /** Registers what responds when another node {@linkplain #ask asks}. */
     void serve(String name, QueryHandlers.Handler handler);
 

@@ -66,11 +66,6 @@ record RunningNode(ListenerContext context) implements GatewayNode {
     }
 
     @Override
-    public boolean keepsBranchesByUser() {
-        return context.topology().keepsBranchesByUser();
-    }
-
-    @Override
     public CompletionStage<List<Map<String, String>>> ask(int node, String name, Map<String, String> arguments) {
         return context.queries().ask(node, name, arguments);
     }

@@ -177,7 +177,7 @@ public final class Node implements AutoCloseable {
         this.groupLags = new GroupLagSampler(host.node(), internalClients, mode::image);
         PolicySource policies =
                 new PolicySource(access, partitions, mode::image, internalClients, authenticator.vouches());
-        this.logins = new ClusterLogins(policies, context.cluster()::level, host.clockMs);
+        this.logins = new ClusterLogins(policies, host.clockMs);
         authenticator.directory().ifPresent(directory -> directory.join(logins));
         this.administration =
                 new AdminService(context.cluster(), internalClients, policies, logins, authenticator.directory());
@@ -514,7 +514,7 @@ public final class Node implements AutoCloseable {
                         certificates,
                         List.of(),
                         acceptor.connectionsByProtocol(),
-                        new NodeSnapshot.Extras(stalls.snapshot(System.nanoTime()))));
+                        stalls.snapshot(System.nanoTime())));
     }
 
     /** A partition without a local replica has no snapshot. Nor has one that lacks the quorum to apply its log. */

@@ -7,14 +7,12 @@ import io.corduroy.log.OpenedLog;
 import io.corduroy.log.PartitionLog;
 import io.corduroy.log.storage.FileStorage;
 import io.corduroy.log.storage.Storage;
-import io.corduroy.protocol.MetadataImage;
 import io.corduroy.server.config.NodeConfig;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -71,7 +69,6 @@ final class Restoration {
         // committed.
         IncompleteBranches incomplete =
                 storage.list().contains(MARKER) ? incompleteBranches(config, identity, storage) : null;
-        long[] epochs = new long[identity.counts().created()];
         for (int partition = 1; partition <= identity.counts().created(); partition++) {
             OpenedLog opened = PartitionLog.open(NodeLogs.durable(storage, partition), NodeLogs.durableLog(config));
             try {
@@ -83,38 +80,17 @@ final class Restoration {
                             incomplete == null ? List.of() : incomplete.of(partition),
                             System.currentTimeMillis());
                 }
-                epochs[partition - 1] = opened.log().epoch();
             } finally {
                 opened.log().close();
             }
             NodeLogs.transients(storage, partition); // no longer looks like a backup
         }
-        alignEpochs(config, storage, Arrays.copyOf(epochs, identity.counts().hashModulus()));
         if (storage.list().contains(MARKER)) {
             config.dataDirectory().ifPresent(Restoration::restrictToOwner);
         }
         storage.delete(MARKER);
         storage.forceDirectory();
         LOG.info("restore recorded; earlier connections will be refused: directory={}", storage.location());
-    }
-
-    /**
-     * An interrupted restore reaches the first logs twice. The logs of a split share their ID, so released clients would
-     * take the others for an older history, and refuse them.
-     */
-    private static void alignEpochs(NodeConfig config, Storage storage, long[] epochs) throws IOException {
-        long highest = Arrays.stream(epochs).max().orElseThrow();
-        for (int i = 0; i < epochs.length; i++) {
-            while (MetadataImage.compareHistory(epochs[i], highest) < 0) {
-                OpenedLog opened = PartitionLog.open(NodeLogs.durable(storage, i + 1), NodeLogs.durableLog(config));
-                try {
-                    RestoredLog.append(opened, List.of(), System.currentTimeMillis());
-                    epochs[i] = opened.log().epoch();
-                } finally {
-                    opened.log().close();
-                }
-            }
-        }
     }
 
     private static IncompleteBranches incompleteBranches(NodeConfig config, NodeIdentity identity, Storage storage)

@@ -491,16 +491,4 @@ final class ChannelLink<F> implements Link<F> {
         }
         handler.onClosed(reported);
     }
-
-    @Deprecated
-    @Override
-    public boolean isCrowded() {
-        return output.isCrowded();
-    }
-
-    @Deprecated
-    @Override
-    public boolean hasNeighbors() {
-        return output.isLimited();
-    }
 }

@@ -71,10 +71,6 @@ final class ChannelOutput<F> {
         return socket != null && (!waiting.isEmpty() || backlog.isLarge());
     }
 
-    synchronized boolean isLimited() {
-        return limited;
-    }
-
     /** Whether the window applies. */
     synchronized void setLimited(boolean isLimited) {
         limited = isLimited;

@@ -5,7 +5,6 @@ import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Delivery;
 import io.corduroy.client.engine.Failure;
 import io.corduroy.protocol.ErrorCode;
-import io.corduroy.server.link.AdminEndpoint;
 import io.corduroy.server.partition.LoopTasks;
 import io.corduroy.transport.Loop;
 import java.util.Optional;
@@ -81,7 +80,8 @@ public final class BlockingClient implements AutoCloseable {
     /** Runs a request on the engine's loop, connecting first if necessary. */
     public <T> void submit(BiConsumer<ClientEngine, Completion<T>> request, Completion<T> completion) {
         if (!available) {
-            completion.onFailed(AdminEndpoint.unavailableAtLevel1());
+            completion.onFailed(
+                    Failure.refused(ErrorCode.NOT_LEADER, "this node is still reading the cluster's metadata"));
             return;
         }
         try {

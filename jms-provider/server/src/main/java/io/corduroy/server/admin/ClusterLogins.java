@@ -2,7 +2,6 @@ package io.corduroy.server.admin;
 
 import io.corduroy.broker.access.AccessPolicy;
 import io.corduroy.broker.access.LoginTable;
-import io.corduroy.broker.record.Feature;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.server.login.Account;
 import io.corduroy.server.login.StoredLogins;
@@ -13,7 +12,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
-import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +20,6 @@ public final class ClusterLogins implements StoredLogins {
     private static final int PATIENCE_MS = 1_000;
 
     private final PolicySource policies;
-    private final IntSupplier level;
     private final LongSupplier clockMs;
     private final SecureRandom random = new SecureRandom();
     private volatile boolean known;
@@ -31,9 +28,8 @@ public final class ClusterLogins implements StoredLogins {
     private boolean reading;
     private @Nullable CompletableFuture<Boolean> next;
 
-    public ClusterLogins(PolicySource policies, IntSupplier level, LongSupplier clockMs) {
+    public ClusterLogins(PolicySource policies, LongSupplier clockMs) {
         this.policies = policies;
-        this.level = level;
         this.clockMs = clockMs;
     }
 
@@ -51,19 +47,14 @@ public final class ClusterLogins implements StoredLogins {
         return policies.clients().isolation().flatMap(why -> policies.node().lastKnown());
     }
 
-    /** Below level 5 there is nothing to learn. Level 0 is itself unknown. */
     @Override
     public boolean isKnown() {
-        int now = level.getAsInt();
-        return known
-                || (now > 0
-                        && !Feature.STORED_LOGINS.isAt(now)
-                        && policies.clients().hasCaughtUp());
+        return known;
     }
 
-    /** Whether the cluster's level can store logins. */
+    /** False until this node has learned that its cluster has formed. */
     public boolean isAvailable() {
-        return Feature.STORED_LOGINS.isAt(level.getAsInt());
+        return policies.clients().isAvailable();
     }
 
     @Override
@@ -73,9 +64,6 @@ public final class ClusterLogins implements StoredLogins {
 
     @Override
     public CompletionStage<?> refresh() {
-        if (!isAvailable() && isKnown()) {
-            return CompletableFuture.completedFuture(true);
-        }
         CompletableFuture<Boolean> result;
         synchronized (this) {
             result = next == null || next.isDone() ? new CompletableFuture<>() : next;

@@ -2,7 +2,6 @@ package io.corduroy.server.admin;
 
 import io.corduroy.broker.port.Forwarder;
 import io.corduroy.broker.record.ClusterLevel;
-import io.corduroy.broker.record.Feature;
 import io.corduroy.client.engine.ClientEngine;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
@@ -30,7 +29,6 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.IntPredicate;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -51,7 +49,6 @@ public final class InternalClients implements Forwarder {
     private final IntSupplier level;
     private BooleanSupplier caughtUp = () -> true;
     private Supplier<Optional<Isolation>> isolation = Optional::empty;
-    private IntPredicate hasOlderLeader = partition -> false;
     private final Map<Purpose, Shared> shared = new EnumMap<>(Purpose.class);
 
     /**
@@ -97,7 +94,6 @@ public final class InternalClients implements Forwarder {
         this(node, loop, acceptor, ids, Optional.of(tunnels(loop, acceptor, cluster)), cluster::level);
         caughtUp = cluster::hasCaughtUp;
         isolation = cluster::isolation;
-        hasOlderLeader = partition -> cluster.hasLeaderBelowLevel(partition, ClusterLevel.L2);
     }
 
     InternalClients(
@@ -139,9 +135,9 @@ public final class InternalClients implements Forwarder {
         onLoop(completion, () -> loop.schedule(delayMs, task));
     }
 
-    /** Whether every node accepts internal clients. */
+    /** False until this node has learned that its cluster has formed. */
     boolean isAvailable() {
-        return Feature.ADMIN_SERVICE.isAt(level.getAsInt());
+        return level.getAsInt() > 0;
     }
 
     @Override
@@ -201,7 +197,7 @@ public final class InternalClients implements Forwarder {
 
     @Override
     public boolean canConfirmOn(int partition) {
-        return !hasOlderLeader.test(partition);
+        return true;
     }
 
     @Override

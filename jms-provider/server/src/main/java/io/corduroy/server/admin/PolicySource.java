@@ -75,7 +75,7 @@ public record PolicySource(
         if (clients.isAvailable()) {
             askLeader(READ_REPEATS, completion);
         } else if (caughtUp) {
-            completion.onDone(node.policy()); // cluster level 1 cannot store a policy
+            completion.onDone(node.policy()); // the cluster has not formed, so it has stored no policy
         } else if (waitedMs < START_TIMEOUT_MS) {
             clients.schedule(RETRY_MS, () -> askCluster(waitedMs + RETRY_MS, completion), completion);
         } else {

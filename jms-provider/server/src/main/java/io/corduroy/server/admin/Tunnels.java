@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Carries internal clients' connections over the links between nodes, so they need no credentials of their own. Those links
- * can drop notes; a gap or silence closes the tunnel, as a broken socket would. Releases before cluster level 2 ignore them. On one loop.
+ * can drop notes; a gap or silence closes the tunnel, as a broken socket would. On one loop.
  *
  * <pre>
  * tunnel:8  sequence:8  kind:1 (1 open, 2 part of a frame, 3 last part, 4 heartbeat, 5 close)  bytes

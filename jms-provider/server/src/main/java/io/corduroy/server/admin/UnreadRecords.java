@@ -36,7 +36,7 @@ final class UnreadRecords {
         this.topic = request.required(AdminArgument.NAME);
     }
 
-    /** Completes with the request for the partitions, which released nodes understand too. */
+    /** Completes with the request for the partitions. */
     CompletableFuture<AdminRequest> check() {
         Map<String, String> arguments = new LinkedHashMap<>(request.arguments());
         arguments.remove(AdminArgument.UNREAD.key());

@@ -2,7 +2,6 @@ package io.corduroy.server.admin;
 
 import io.corduroy.broker.access.AccessPolicy;
 import io.corduroy.broker.access.LoginTable;
-import io.corduroy.broker.record.Feature;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
 import io.corduroy.protocol.AdminArgument;
@@ -84,7 +83,7 @@ record UserCommands(
         require(
                 directory.isPresent(),
                 "stored users need login.users on every node, which holds the first administrator");
-        require(logins.isAvailable(), Feature.STORED_LOGINS.required());
+        require(logins.isAvailable(), "this node has not joined its cluster yet; try again later");
         require(
                 !inFile || request.text(AdminArgument.HASH).isPresent(),
                 "user \"" + name

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The peer notes with which a replica fetches one batch from the others. Older releases ignore them.
+ * The peer notes with which a replica fetches one batch from the others.
  *
  * <pre>
  * request   partition (4), position (8)

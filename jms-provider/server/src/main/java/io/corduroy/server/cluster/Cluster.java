@@ -121,25 +121,8 @@ public final class Cluster implements AutoCloseable {
     /**
      * Opens this node's replicas as followers and joins the cluster. Does not wait for a leader.
      *
-     * @throws IOException if a log or an address cannot be used
-     */
-    public Cluster(
-            NodeConfig config,
-            int node,
-            List<PartitionRunner> runners,
-            Neighbours neighbours,
-            DiskThreads disks,
-            Storage storage,
-            Opening opening,
-            Surroundings around)
-            throws IOException {
-        this(config, node, runners, neighbours, disks, storage, opening, around, Optional.empty());
-    }
-
-    /**
-     * Joins as a node that can add partitions.
-     *
      * @param initial the runners of the partitions that {@code neighbours} counts as created
+     * @throws IOException if a log or an address cannot be used
      */
     public Cluster(
             NodeConfig config,
@@ -179,7 +162,7 @@ public final class Cluster implements AutoCloseable {
         ScrubBudget budget = new ScrubBudget(
                 config.get(Settings.CLUSTER_SCRUB_RATE), config.get(Settings.CLUSTER_SCRUB_INTERVAL), loop.nowNs());
         QuorumContact contact = new QuorumContact(node, around.nowMs(), loop.nowNs());
-        monitor = new ReplicaMonitor(node, peers, budget, contact, loop, () -> image, this::metadataLeader);
+        monitor = new ReplicaMonitor(node, peers, budget, contact, loop, () -> image);
         zero = new MetadataPartition(
                 node,
                 zone,
@@ -448,10 +431,6 @@ public final class Cluster implements AutoCloseable {
         zero.reportSoon();
     }
 
-    private int metadataLeader() {
-        return zero.leader();
-    }
-
     private long nowNs() {
         return runners.get(0).loop().nowNs();
     }
@@ -533,11 +512,6 @@ public final class Cluster implements AutoCloseable {
     /** Empty in a simulation. */
     public Optional<PeerPort> peerPort() {
         return peers instanceof PeerPort port ? Optional.of(port) : Optional.empty();
-    }
-
-    /** Whether a partition is led by a node whose release does not know a cluster level. */
-    public boolean hasLeaderBelowLevel(int partition, int level) {
-        return image.hasLeaderBelowLevel(partition, level);
     }
 
     /** Sends a part of an internal client's connection to another node; it may be dropped. */

@@ -168,7 +168,7 @@ public record ClusterHealth(List<PartitionHealth> partitions, Map<Integer, List<
                                 replica.lagBytes().orElse(-1))))
                 .toList();
         return new Availability(
-                offlinePartitions().size(), underReplicatedPartitions().size(), replicas, criticalZones.size());
+                offlinePartitions().size(), underReplicatedPartitions().size(), replicas, criticalZones.size(), 0);
     }
 
     List<Integer> numbers(Predicate<PartitionHealth> condition) {

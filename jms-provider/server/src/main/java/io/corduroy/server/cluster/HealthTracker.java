@@ -4,7 +4,6 @@ import io.corduroy.metadata.ClusterImage;
 import io.corduroy.metadata.ClusterImage.Partition;
 import io.corduroy.metadata.Fact.Leads;
 import io.corduroy.replication.FollowerProgress;
-import io.corduroy.replication.Release;
 import io.corduroy.server.cluster.ClusterHealth.PartitionHealth;
 import io.corduroy.server.cluster.ClusterHealth.ReplicaHealth;
 import io.corduroy.server.cluster.ClusterHealth.ReplicaState;
@@ -28,8 +27,6 @@ final class HealthTracker {
     private static final long MAX_AGE_NS = TimeUnit.SECONDS.toNanos(2);
     /** A follower that lacks something and acknowledges nothing for so long is lagging, however small the lag. */
     private static final long STALL_NS = TimeUnit.SECONDS.toNanos(3);
-    /** Releases that cannot read this level send no statuses. */
-    private static final int REPORTING_LEVEL = 2;
 
     /** By partition, then by node. */
     private final Map<Integer, Map<Integer, Received>> received = new TreeMap<>();
@@ -90,36 +87,26 @@ final class HealthTracker {
         return current;
     }
 
-    /** The health of one partition; {@code metadataLeader} is the leader of partition 0 as this node knows it. */
-    synchronized PartitionHealth health(int number, ClusterImage image, int metadataLeader, long nowNs) {
+    synchronized PartitionHealth health(int number, ClusterImage image, long nowNs) {
         Partition partition = image.partitions().get(number);
         if (partition == null && number != MetadataPartition.NUMBER) {
             return new PartitionHealth(number, OptionalInt.empty(), List.of());
         }
         Map<Integer, ReplicaStatus> statuses = current(number, nowNs);
-        int recorded = partition == null ? metadataLeader : partition.leader();
-        boolean isRecordedTrusted =
-                metadataLeader >= 0 && !statuses.containsKey(recorded) && sendsNoStatus(recorded, image);
         int leader = statuses.entrySet().stream()
                 .filter(entry -> entry.getValue().leadingEpoch() > 0)
                 .max(Comparator.comparingLong(entry -> entry.getValue().leadingEpoch()))
                 .map(Map.Entry::getKey)
-                .orElse(isRecordedTrusted ? recorded : ClusterImage.NOBODY);
+                .orElse(ClusterImage.NOBODY);
         ReplicaStatus ofLeader = statuses.get(leader);
         List<ReplicaHealth> replicas = new ArrayList<>();
         for (int node : partition == null ? image.nodes().keySet() : partition.candidates()) {
             ReplicaStatus own = statuses.get(node);
-            ReplicaHealth seen;
-            if (ofLeader != null) {
-                seen = node == leader
-                        ? new ReplicaHealth(node, ReplicaState.IN_SYNC, OptionalLong.of(0))
-                        : seenBy(ofLeader, node, nowNs);
-            } else {
-                boolean behind =
-                        leader < 0 || (partition != null && partition.copies().isCatchingUp(node));
-                seen = new ReplicaHealth(
-                        node, state(own != null || sendsNoStatus(node, image), !behind), OptionalLong.empty());
-            }
+            ReplicaHealth seen = ofLeader == null
+                    ? new ReplicaHealth(node, state(own != null, false), OptionalLong.empty())
+                    : node == leader
+                            ? new ReplicaHealth(node, ReplicaState.IN_SYNC, OptionalLong.of(0))
+                            : seenBy(ofLeader, node, nowNs);
             boolean knowsBetter = own != null
                     && (seen.isInSync()
                             || own.state() == ReplicaState.REPAIRING
@@ -144,11 +131,5 @@ final class HealthTracker {
 
     private static ReplicaState state(boolean reachable, boolean caughtUp) {
         return !reachable ? ReplicaState.UNREACHABLE : caughtUp ? ReplicaState.IN_SYNC : ReplicaState.LAGGING;
-    }
-
-    /** Whether a node is up and runs an older release, so that the metadata is the only source of its state. */
-    private static boolean sendsNoStatus(int node, ClusterImage image) {
-        Release release = image.releases().byNode().get(node);
-        return image.isPresent(node) && release != null && release.levels().newest() < REPORTING_LEVEL;
     }
 }

@@ -31,7 +31,7 @@ import java.util.function.Function;
  *              3 files    partition:4
  *              4 read     partition:4  file:4  offset:8  length:4
  *              5 release, which has no response
- *              6 hold for a mirror   count:4 { partition:4 }, then its request (cluster level 3, as are the next two)
+ *              6 hold for a mirror   count:4 { partition:4 }, then its request
  *              7 fetch    partition:4  position:8  length:4
  *              8 fence    partition:4  expected:8  next:8
  * response   number:8  refused:1, then the reason (UTF-8), or

@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Brings the replicas of a partition to one state after one of them has {@linkplain StateAudit repaired} its own. That replica asks
- * all for digests until they agree, also across restarts. Once every replica responds, which those of release 0.7.0 do not, one
+ * all for digests until they agree, also across restarts. Once every replica responds, one
  * with the {@linkplain StateRanking best state} leads and the others are rebuilt from it. Owned by the partition's loop unless noted.
  */
 final class ReplicaAgreement {

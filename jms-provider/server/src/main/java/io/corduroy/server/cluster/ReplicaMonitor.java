@@ -10,7 +10,6 @@ import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
 /** Connects the health reports and the repairs of this node's replicas to the other nodes. Any thread. */
@@ -23,26 +22,18 @@ final class ReplicaMonitor {
     final QuorumContact contact;
     private final Loop loop;
     private final Supplier<ClusterImage> image;
-    private final IntSupplier metadataLeader;
     private final HealthTracker tracker = new HealthTracker();
     private final Map<Integer, ReplicaRepair> repairs = new ConcurrentHashMap<>();
     private final Map<Integer, ReplicaAgreement> agreements = new ConcurrentHashMap<>();
 
     ReplicaMonitor(
-            int node,
-            Peers peers,
-            ScrubBudget budget,
-            QuorumContact contact,
-            Loop loop,
-            Supplier<ClusterImage> image,
-            IntSupplier metadataLeader) {
+            int node, Peers peers, ScrubBudget budget, QuorumContact contact, Loop loop, Supplier<ClusterImage> image) {
         this.node = node;
         this.peers = peers;
         this.budget = budget;
         this.contact = contact;
         this.loop = loop;
         this.image = image;
-        this.metadataLeader = metadataLeader;
     }
 
     void register(int partition, ReplicaRepair repair) {
@@ -73,7 +64,7 @@ final class ReplicaMonitor {
     }
 
     PartitionHealth health(int partition, ClusterImage known) {
-        return tracker.health(partition, known, metadataLeader.getAsInt(), loop.nowNs());
+        return tracker.health(partition, known, loop.nowNs());
     }
 
     /** Corrects an image by the nodes and leaders that this node hears. */

@@ -48,17 +48,7 @@ public final class ReplicasAtRest {
                 Comparator.comparingLong(Copy::epoch).thenComparingLong(Copy::endPosition);
     }
 
-    /**
-     * Does not access the disk.
-     *
-     * @param storage the node's directory
-     * @param partitions the number of partitions, excluding partition 0
-     */
-    public ReplicasAtRest(Storage storage, int node, int partitions, LogConfig config) {
-        this(storage, node, () -> PartitionCounts.of(partitions), config);
-    }
-
-    /** For a node whose partition counts may grow. */
+    /** Does not access the disk. {@code storage} is the node's directory, and the partition counts may grow. */
     public ReplicasAtRest(Storage storage, int node, Supplier<PartitionCounts> counts, LogConfig config) {
         this.storage = storage;
         this.node = node;
@@ -179,12 +169,8 @@ public final class ReplicasAtRest {
      * interruption, repeat the call before any other use of the directory.
      *
      * @param newIdentity supplies random positive IDs
+     * @param replaced the ID of the cluster whose place a new one takes, or 0
      */
-    public void claim(LongSupplier newIdentity) throws IOException {
-        claim(newIdentity, 0);
-    }
-
-    /** The same, where a new cluster takes the place of the one with the ID {@code replaced}, unless that is 0. */
     public void claim(LongSupplier newIdentity, long replaced) throws IOException {
         for (int partition = 1; partition <= counts.get().created(); partition++) {
             ReplicaFiles files = files(partition);

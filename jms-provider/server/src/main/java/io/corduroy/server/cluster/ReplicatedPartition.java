@@ -23,7 +23,7 @@ import io.corduroy.server.disk.DiskWatch;
 import io.corduroy.server.partition.DiskThreads;
 import io.corduroy.server.partition.PartitionRunner;
 import io.corduroy.server.partition.PartitionRunner.PartitionIdentity;
-import io.corduroy.server.partition.PartitionRunner.ReplicaSide;
+import io.corduroy.server.partition.ReplicaRole;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -51,7 +51,7 @@ import org.slf4j.LoggerFactory;
  * <p>A leader's unlogged state, such as consumers and NON_PERSISTENT messages, is invalid once it loses leadership.
  * The partition is then reopened as a follower, as after a restart. Owned by the partition's loop unless noted.
  */
-final class ReplicatedPartition implements ReplicaOutbox, Replication, ReplicaSide, ReplicaRepair.Owner {
+final class ReplicatedPartition implements ReplicaOutbox, Replication, ReplicaRole, ReplicaRepair.Owner {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicatedPartition.class);
     private static final int DELETE_AGAIN_MS = 1_000;
     private static final int TICK_MS = 25;

@@ -1,7 +1,6 @@
 package io.corduroy.server.cluster;
 
 import io.corduroy.broker.record.ClusterLevel;
-import io.corduroy.broker.record.Feature;
 import io.corduroy.metadata.ClusterImage;
 import io.corduroy.protocol.MetadataImage;
 import io.corduroy.protocol.MetadataImage.PartitionInfo;
@@ -25,7 +24,7 @@ public final class Topology {
     /**
      * One node.
      *
-     * @param listeners the advertised {@code host:port} by listener name; for other nodes, empty below cluster level 2
+     * @param listeners the advertised {@code host:port} by listener name
      */
     public record NodeInfo(int node, boolean online, Map<String, String> listeners) {}
 
@@ -66,7 +65,7 @@ public final class Topology {
         return cluster.isPresent();
     }
 
-    /** A node's zone, if it has one. Those of other nodes are unknown below cluster level 3. */
+    /** A node's zone, if it has one. */
     public Optional<String> zoneOf(int number) {
         Optional<String> known = number == node
                 ? Optional.of(zone)
@@ -146,11 +145,6 @@ public final class Topology {
     /** The cluster level as far as this node knows it. A standalone node is always at the newest. */
     public int level() {
         return cluster.map(Cluster::level).orElse(ClusterLevel.NEWEST);
-    }
-
-    /** Whether the gateways of all nodes tell the open XA branches of different users apart. */
-    public boolean keepsBranchesByUser() {
-        return Feature.BRANCHES_BY_USER.isAt(level());
     }
 
     /** How many replicas a partition should have, if there are enough nodes. */

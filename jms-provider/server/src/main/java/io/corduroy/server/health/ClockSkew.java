@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
  */
 public final class ClockSkew {
 
-    /** Subject of the note; from cluster level 6. */
+    /** Subject of the note. */
     public static final int SUBJECT = 37;
 
     private static final int NOTE_BYTES = 2 * Long.BYTES;

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
  * can record nothing. A note is UTF-8 text with a line for each problem: its key, a space and its detail. Any thread.
  */
 public final class PeerProblems {
-    /** Subject of the note; from cluster level 4. */
+    /** Subject of the note. */
     public static final int SUBJECT = 30;
 
     private static final long SILENT_NS = TimeUnit.SECONDS.toNanos(5);

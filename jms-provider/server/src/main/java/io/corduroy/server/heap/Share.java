@@ -40,13 +40,6 @@ public enum Share {
     /** Requests that were unread when their client disconnected. A socket holds several MiB of them. */
     KAFKA_ABANDONED(8),
     KAFKA_READ_AHEAD(32),
-    /**
-     * The records in Fetch responses.
-     *
-     * @deprecated their limit follows that of {@link #KAFKA_OUTPUT}, which falls when other protocols need the memory
-     */
-    @Deprecated
-    KAFKA_FETCHES(5),
     KAFKA_TOPIC_NAMES(64),
 
     /** Request bodies, and as much for responses. */

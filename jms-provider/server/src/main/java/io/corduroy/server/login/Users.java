@@ -208,11 +208,6 @@ public final class Users {
         return hashDecoy;
     }
 
-    /** Whether a user can log in with SCRAM. */
-    public boolean hasScram(String name) {
-        return accountOf(name).flatMap(account -> account.current().scram()).isPresent();
-    }
-
     /** Keys with this file's seed that no password matches; empty if no user has keys. */
     public Optional<ScramKeys> scramDecoy() {
         return byName.values().stream()

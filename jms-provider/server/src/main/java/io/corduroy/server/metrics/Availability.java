@@ -16,16 +16,6 @@ public record Availability(int offline, int underReplicated, List<Replica> repli
         replicas = List.copyOf(replicas);
     }
 
-    /** The availability on a node with a quorum. */
-    public Availability(int offline, int underReplicated, List<Replica> replicas, int zoneRisk) {
-        this(offline, underReplicated, replicas, zoneRisk, 0);
-    }
-
-    /** The availability without zones. */
-    public Availability(int offline, int underReplicated, List<Replica> replicas) {
-        this(offline, underReplicated, replicas, 0);
-    }
-
     /**
      * One replica.
      *
@@ -36,7 +26,7 @@ public record Availability(int offline, int underReplicated, List<Replica> repli
     /** The availability of a node without a cluster. */
     public static Availability ofStandalone(List<PartitionSnapshot> partitions) {
         return new Availability(
-                (int) partitions.stream().filter(PartitionSnapshot::failed).count(), 0, List.of());
+                (int) partitions.stream().filter(PartitionSnapshot::failed).count(), 0, List.of(), 0, 0);
     }
 
     public Availability withStaleMs(long ageMs) {

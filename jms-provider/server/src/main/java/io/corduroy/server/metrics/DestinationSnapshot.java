@@ -22,7 +22,7 @@ import java.util.List;
  * @param compacted messages
  * @param uncompacted offsets of a compacted stream that no pass has covered yet
  * @param dispatch its consumers and in-flight messages
- * @param extras all later metrics
+ * @param bytes size of the messages that are not yet acknowledged; 0 without max-bytes
  */
 public record DestinationSnapshot(
         String kind,
@@ -42,129 +42,12 @@ public record DestinationSnapshot(
         long compacted,
         long uncompacted,
         DispatchSnapshot dispatch,
-        Extras extras) {
-
-    /**
-     * The metrics from release 0.7.0 on.
-     *
-     * @param bytes size of the messages that are not yet acknowledged; 0 without max-bytes
-     */
-    public record Extras(long bytes) {
-        static final Extras NONE = new Extras(0);
-    }
-
-    /** A destination whose bytes are not counted. */
-    public DestinationSnapshot(
-            String kind,
-            String name,
-            long messages,
-            long subscriptions,
-            long oldestMessageAgeMs,
-            long retained,
-            long retainedBytes,
-            Rates rates,
-            long sent,
-            long acknowledged,
-            long redelivered,
-            long expired,
-            long deadLettered,
-            long dropped,
-            long compacted,
-            long uncompacted,
-            DispatchSnapshot dispatch) {
-        this(
-                kind,
-                name,
-                messages,
-                subscriptions,
-                oldestMessageAgeMs,
-                retained,
-                retainedBytes,
-                rates,
-                sent,
-                acknowledged,
-                redelivered,
-                expired,
-                deadLettered,
-                dropped,
-                compacted,
-                uncompacted,
-                dispatch,
-                Extras.NONE);
-    }
-
-    /** A destination that has dropped and compacted nothing. */
-    public DestinationSnapshot(
-            String kind,
-            String name,
-            long messages,
-            long subscriptions,
-            long oldestMessageAgeMs,
-            long retained,
-            long retainedBytes,
-            Rates rates,
-            long sent,
-            long acknowledged,
-            long redelivered,
-            long expired,
-            long deadLettered,
-            DispatchSnapshot dispatch) {
-        this(
-                kind,
-                name,
-                messages,
-                subscriptions,
-                oldestMessageAgeMs,
-                retained,
-                retainedBytes,
-                rates,
-                sent,
-                acknowledged,
-                redelivered,
-                expired,
-                deadLettered,
-                0,
-                0,
-                0,
-                dispatch);
-    }
-
-    /** A destination without consumers. */
-    public DestinationSnapshot(
-            String kind,
-            String name,
-            long messages,
-            long subscriptions,
-            long oldestMessageAgeMs,
-            long retained,
-            long retainedBytes,
-            Rates rates,
-            long sent,
-            long acknowledged,
-            long redelivered,
-            long expired,
-            long deadLettered) {
-        this(
-                kind,
-                name,
-                messages,
-                subscriptions,
-                oldestMessageAgeMs,
-                retained,
-                retainedBytes,
-                rates,
-                sent,
-                acknowledged,
-                redelivered,
-                expired,
-                deadLettered,
-                DispatchSnapshot.NONE);
-    }
+        long bytes) {
 
     /** The sum of the destinations that are not reported individually. */
     public static DestinationSnapshot others(Iterable<DestinationSnapshot> destinations) {
-        DestinationSnapshot sum =
-                new DestinationSnapshot("destinations", "others", 0, 0, 0, 0, 0, Rates.NONE, 0, 0, 0, 0, 0);
+        DestinationSnapshot sum = new DestinationSnapshot(
+                "destinations", "others", 0, 0, 0, 0, 0, Rates.NONE, 0, 0, 0, 0, 0, 0, 0, 0, DispatchSnapshot.NONE, 0);
         for (DestinationSnapshot each : destinations) {
             sum = new DestinationSnapshot(
                     sum.kind,
@@ -184,7 +67,7 @@ public record DestinationSnapshot(
                     sum.compacted + each.compacted,
                     sum.uncompacted + each.uncompacted,
                     sum.dispatch.plus(each.dispatch),
-                    new Extras(sum.extras.bytes + each.extras.bytes));
+                    sum.bytes + each.bytes);
         }
         return sum;
     }
@@ -210,7 +93,7 @@ public record DestinationSnapshot(
                 sum.compacted,
                 sum.uncompacted,
                 dispatch.plusShare(other.dispatch),
-                sum.extras);
+                sum.bytes);
     }
 
     /** The same with the age of its oldest message. */
@@ -233,7 +116,7 @@ public record DestinationSnapshot(
                 compacted,
                 uncompacted,
                 dispatch,
-                extras);
+                bytes);
     }
 
     /** The same with other counters. */
@@ -256,6 +139,6 @@ public record DestinationSnapshot(
                 counts.compacted(),
                 uncompacted,
                 dispatch,
-                extras);
+                bytes);
     }
 }

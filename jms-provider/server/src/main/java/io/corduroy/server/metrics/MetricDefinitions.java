@@ -177,7 +177,7 @@ final class MetricDefinitions {
             gauge(
                     "backlog.bytes",
                     "Bytes of the queued messages; 0 for a destination without max-bytes.",
-                    destination -> destination.extras().bytes()),
+                    DestinationSnapshot::bytes),
             gauge("retained.messages", "Consumed messages that are kept for replay.", DestinationSnapshot::retained),
             gauge("retained.bytes", "Bytes of retained messages.", DestinationSnapshot::retainedBytes),
             gauge(

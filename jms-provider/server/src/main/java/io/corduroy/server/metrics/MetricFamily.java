@@ -83,9 +83,7 @@ record MetricFamily<S>(String type, List<Metric<S>> metrics, Function<NodeSnapsh
 
     private static Map<Tags, StallSnapshot> stalls(NodeSnapshot node) {
         Map<Tags, StallSnapshot> all = new LinkedHashMap<>();
-        node.extras()
-                .stalls()
-                .forEach(each -> all.put(Tags.of("stage", each.stage().key()), each));
+        node.stalls().forEach(each -> all.put(Tags.of("stage", each.stage().key()), each));
         return all;
     }
 

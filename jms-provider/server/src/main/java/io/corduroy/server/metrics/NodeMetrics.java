@@ -100,7 +100,7 @@ public final class NodeMetrics implements AutoCloseable {
     /** Renders an empty snapshot, so that a missing or incompatible library fails the start and not the first scrape. */
     private static void requirePrometheusRegistry() throws IOException {
         try {
-            PrometheusText.of(new NodeSnapshot(0, 0, 0, 0, 0, 0, List.of()));
+            PrometheusText.of(NodeSnapshot.of(List.of(), List.of()));
         } catch (LinkageError e) {
             throw new IOException(
                     "metrics.http-port requires io.micrometer:micrometer-registry-prometheus 1.13 or later, which cannot be"

@@ -69,18 +69,6 @@ public final class MirrorRunner implements Mirror.Outbox {
             MirrorStore store,
             MirrorControl control,
             long intervalMs,
-            long copyBytesPerSecond)
-            throws IOException {
-        this(source, loop, store, control, intervalMs, copyBytesPerSecond, System::currentTimeMillis);
-    }
-
-    /** The same with another wall clock. */
-    public MirrorRunner(
-            Source source,
-            Loop loop,
-            MirrorStore store,
-            MirrorControl control,
-            long intervalMs,
             long copyBytesPerSecond,
             LongSupplier wallClockMs)
             throws IOException {

@@ -1,7 +1,6 @@
 package io.corduroy.server.partition;
 
 import io.corduroy.protocol.ClientInstanceId;
-import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.server.login.Identity;
 import java.util.Set;
 
@@ -33,42 +32,5 @@ public record ClientLogin(
     /** The verified user name and groups. */
     public Identity identity() {
         return new Identity(vouchedUser, groups);
-    }
-
-    /** Creates a login without groups. */
-    public ClientLogin(
-            ClientInstanceId instance,
-            String clientId,
-            String user,
-            String vouchedUser,
-            boolean userIdRequired,
-            boolean resumable,
-            String product,
-            String peer,
-            int protocolVersion) {
-        this(
-                instance,
-                clientId,
-                user,
-                vouchedUser,
-                userIdRequired,
-                resumable,
-                product,
-                peer,
-                protocolVersion,
-                Set.of());
-    }
-
-    /** Creates a login with the newest protocol version. */
-    public ClientLogin(
-            ClientInstanceId instance,
-            String clientId,
-            String user,
-            String vouchedUser,
-            boolean userIdRequired,
-            boolean resumable,
-            String product,
-            String peer) {
-        this(instance, clientId, user, vouchedUser, userIdRequired, resumable, product, peer, ProtocolVersion.NEWEST);
     }
 }

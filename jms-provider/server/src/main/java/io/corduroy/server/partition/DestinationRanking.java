@@ -168,7 +168,7 @@ final class DestinationRanking {
                 traffic.compacted(),
                 destination.uncompactedCount(),
                 dispatch,
-                new DestinationSnapshot.Extras(destination.settings().maxBytes() > 0 ? destination.waitingBytes() : 0));
+                destination.settings().maxBytes() > 0 ? destination.waitingBytes() : 0);
     }
 
     private static DispatchSnapshot dispatchOf(Subscription subscription) {

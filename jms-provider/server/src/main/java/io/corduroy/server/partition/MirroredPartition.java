@@ -1,7 +1,6 @@
 package io.corduroy.server.partition;
 
 import io.corduroy.broker.PartitionEngine;
-import io.corduroy.broker.record.Feature;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.storage.MirrorContacts;
 import io.corduroy.log.LogCopy;
@@ -9,6 +8,7 @@ import io.corduroy.log.PartitionLog;
 import io.corduroy.log.RangeRead;
 import io.corduroy.protocol.mirror.Fence;
 import io.corduroy.protocol.mirror.LogEnd;
+import io.corduroy.replication.Release;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -40,14 +40,13 @@ final class MirroredPartition {
         this.fence = fence;
     }
 
-    /** The leader's engine, if its log may contain the records for mirrors. */
     PartitionEngine requireLeader() throws IOException {
-        if (!turns.isConfirmedLeader()) {
+        // A new leader of an old log has yet to apply the level that allows the records of mirrors.
+        if (!turns.isConfirmedLeader()
+                || Objects.requireNonNull(turns.engine).state().level() < Release.LEVEL_FLOOR) {
             throw new IOException("partition " + number + " has no leader at the moment");
         }
-        PartitionEngine engine = Objects.requireNonNull(turns.engine);
-        Feature.MIRRORS.require(engine.state().level(), IOException::new);
-        return engine;
+        return Objects.requireNonNull(turns.engine);
     }
 
     PartitionLog log() {

@@ -110,11 +110,8 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
 
     // Replication
 
-    /** The released name of {@link ReplicaRole}. */
-    public interface ReplicaSide extends ReplicaRole {}
-
     /** Starts as a follower. On the loop. */
-    public void follow(PartitionEngine following, PartitionLog openedLog, ReplicaSide role) {
+    public void follow(PartitionEngine following, PartitionLog openedLog, ReplicaRole role) {
         neighbours.enter(this);
         followsFromPosition = openedLog.appliedPosition();
         open(following, openedLog, role);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.corduroy.metadata.ClusterImage;
 import io.corduroy.metadata.ClusterImage.Node;
 import io.corduroy.metadata.ClusterImage.Partition;
+import io.corduroy.metadata.ClusterSettings;
 import io.corduroy.metadata.Copies;
 import io.corduroy.metadata.Fact;
 import io.corduroy.metadata.Fact.Draining;
@@ -15,6 +16,7 @@ import io.corduroy.metadata.Fact.Rebalancing;
 import io.corduroy.metadata.Fact.Upgraded;
 import io.corduroy.metadata.PartitionCounts;
 import io.corduroy.metadata.Releases;
+import io.corduroy.metadata.Zones;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.InvalidArgumentException;
 import io.corduroy.replication.Release;
@@ -46,7 +48,8 @@ class ClusterAdminTest {
         }
         TreeMap<Integer, Partition> partitions = new TreeMap<>();
         partitions.put(1, new Partition(1, FIRST_THREE, replicas, copies, 1, 1, 1, 1, 77));
-        return new ClusterImage(9, 4711, nodes, new TreeMap<>(), partitions, false);
+        return new ClusterImage(
+                9, 4711, nodes, new TreeMap<>(), partitions, false, Releases.UNKNOWN, ClusterSettings.NONE, Zones.NONE);
     }
 
     /** The same nodes; the first ones run releases that can read up to these levels. */
@@ -63,7 +66,9 @@ class ClusterAdminTest {
                 image.left(),
                 image.partitions(),
                 image.rebalancing(),
-                new Releases(level, releases));
+                new Releases(level, releases),
+                ClusterSettings.NONE,
+                Zones.NONE);
     }
 
     private CompletableFuture<List<Map<String, String>>> ask(AdminVerb verb, String... arguments)
@@ -145,7 +150,16 @@ class ClusterAdminTest {
         image = image(4, FIRST_THREE, new Copies(9, FIRST_THREE, List.of(), 100));
         TreeMap<Integer, Node> nodes = new TreeMap<>(image.nodes());
         nodes.put(2, new Node(2, 2, "c2:1", "p2:1", true, false, true));
-        image = new ClusterImage(9, 4711, nodes, new TreeMap<>(), image.partitions(), false);
+        image = new ClusterImage(
+                9,
+                4711,
+                nodes,
+                new TreeMap<>(),
+                image.partitions(),
+                false,
+                Releases.UNKNOWN,
+                ClusterSettings.NONE,
+                Zones.NONE);
 
         for (String other : List.of("3", "4")) {
             assertThatThrownBy(() -> ask(AdminVerb.CLUSTER_LEAVE, "node", other))
@@ -165,7 +179,16 @@ class ClusterAdminTest {
     void saysWhatALeavingNodeWaitsFor() throws Exception {
         TreeMap<Integer, Node> nodes = new TreeMap<>(image.nodes());
         nodes.put(2, new Node(2, 2, "c2:1", "p2:1", true, false, true));
-        image = new ClusterImage(9, 4711, nodes, new TreeMap<>(), image.partitions(), false);
+        image = new ClusterImage(
+                9,
+                4711,
+                nodes,
+                new TreeMap<>(),
+                image.partitions(),
+                false,
+                Releases.UNKNOWN,
+                ClusterSettings.NONE,
+                Zones.NONE);
 
         assertThat(ask(AdminVerb.CLUSTER_MOVES).join().get(0).get("move"))
                 .contains("node 2 leaves", "no other node is available", "partition 1", "leave 2 --force");

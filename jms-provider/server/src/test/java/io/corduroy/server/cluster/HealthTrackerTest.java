@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.corduroy.metadata.ClusterImage;
+import io.corduroy.metadata.ClusterSettings;
 import io.corduroy.metadata.Copies;
 import io.corduroy.metadata.Releases;
+import io.corduroy.metadata.Zones;
 import io.corduroy.replication.FollowerProgress;
-import io.corduroy.replication.Release;
-import io.corduroy.replication.VersionRange;
 import io.corduroy.server.cluster.ClusterHealth.PartitionHealth;
 import io.corduroy.server.cluster.ClusterHealth.ReplicaHealth;
 import io.corduroy.server.cluster.ClusterHealth.ReplicaState;
@@ -22,11 +22,11 @@ import org.junit.jupiter.api.Test;
 
 class HealthTrackerTest {
     private static final long SECOND_NS = 1_000_000_000L;
-    private static final ClusterImage IMAGE = ledByNodeRunning(Release.present("test"));
+    private static final ClusterImage IMAGE = ledByNode1();
 
     private final HealthTracker tracker = new HealthTracker();
 
-    private static ClusterImage ledByNodeRunning(Release release) {
+    private static ClusterImage ledByNode1() {
         ClusterImage.Node node = new ClusterImage.Node(1, 1, "", "", true, false, false);
         ClusterImage.Partition partition =
                 new ClusterImage.Partition(1, List.of(1, 2), List.of(1, 2), Copies.UNKNOWN, 5, 1, 5, 1, 77);
@@ -37,7 +37,9 @@ class HealthTrackerTest {
                 new TreeMap<>(),
                 new TreeMap<>(Map.of(1, partition)),
                 false,
-                new Releases(1, new TreeMap<>(Map.of(1, release))));
+                Releases.UNKNOWN,
+                ClusterSettings.NONE,
+                Zones.NONE);
     }
 
     private static ReplicaStatus leading(long matchPosition, long lagBytes, boolean reachable) {
@@ -47,13 +49,13 @@ class HealthTrackerTest {
 
     private PartitionHealth after(int node, ReplicaStatus status, int second) {
         tracker.onStatus(node, status, second * SECOND_NS);
-        return tracker.health(1, IMAGE, 1, second * SECOND_NS);
+        return tracker.health(1, IMAGE, second * SECOND_NS);
     }
 
     @Test
     void aLeaderInTheMetadataThatHasStoppedOrIsSilentLeavesThePartitionOffline() {
         assertThat(after(1, leading(9, 0, true), 0).isOffline()).isFalse();
-        assertThat(tracker.health(1, IMAGE, 1, 3 * SECOND_NS).isOffline()).isTrue();
+        assertThat(tracker.health(1, IMAGE, 3 * SECOND_NS).isOffline()).isTrue();
         assertThat(after(1, new ReplicaStatus(1, ReplicaState.STOPPED, 0, List.of()), 4)
                         .isOffline())
                 .isTrue();
@@ -81,14 +83,6 @@ class HealthTrackerTest {
         assertThat(after(2, new ReplicaStatus(1, ReplicaState.DAMAGED, 0, List.of()), 0)
                         .isUnderReplicated())
                 .isTrue();
-    }
-
-    @Test
-    void aLeaderOfAnOlderReleaseIsTakenFromTheMetadata() {
-        VersionRange one = new VersionRange(1, 1);
-        ClusterImage mixed = ledByNodeRunning(new Release("old", one, one));
-
-        assertThat(tracker.health(1, mixed, 1, 0).leader()).hasValue(1);
     }
 
     @Test

@@ -6,7 +6,10 @@ import io.corduroy.log.sim.SimulatedDisk;
 import io.corduroy.log.storage.Storage;
 import io.corduroy.metadata.ClusterImage;
 import io.corduroy.metadata.ClusterImage.Partition;
+import io.corduroy.metadata.ClusterSettings;
 import io.corduroy.metadata.Copies;
+import io.corduroy.metadata.Releases;
+import io.corduroy.metadata.Zones;
 import io.corduroy.server.partition.DiskTasks;
 import io.corduroy.server.partition.DiskThreads;
 import io.corduroy.server.partition.Neighbours;
@@ -74,7 +77,16 @@ class LocalReplicasTest {
         TreeMap<Integer, Partition> partitions = new TreeMap<>();
         partitions.put(1, new Partition(1, List.of(1), List.of(1, 4), Copies.UNKNOWN, 1, 1, 1, 1, 77));
 
-        replicas.onImage(new ClusterImage(9, 4711, new TreeMap<>(), new TreeMap<>(), partitions, false));
+        replicas.onImage(new ClusterImage(
+                9,
+                4711,
+                new TreeMap<>(),
+                new TreeMap<>(),
+                partitions,
+                false,
+                Releases.UNKNOWN,
+                ClusterSettings.NONE,
+                Zones.NONE));
         assertThat(loop.later).hasSize(1);
 
         loop.later.remove().run();

@@ -3,7 +3,9 @@ package io.corduroy.server.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.metadata.ClusterImage;
+import io.corduroy.metadata.ClusterSettings;
 import io.corduroy.metadata.Releases;
+import io.corduroy.metadata.Zones;
 import io.corduroy.replication.Release;
 import io.corduroy.replication.VersionRange;
 import io.corduroy.replication.wire.PeerFrame.Hello;
@@ -42,7 +44,9 @@ class PeerAdmissionTest {
                 new TreeMap<>(),
                 new TreeMap<>(),
                 false,
-                new Releases(level, new TreeMap<>())));
+                new Releases(level, new TreeMap<>()),
+                ClusterSettings.NONE,
+                Zones.NONE));
         return admission;
     }
 
@@ -51,7 +55,16 @@ class PeerAdmissionTest {
     }
 
     private void know(NavigableMap<Integer, Long> left) {
-        admission.onImage(new ClusterImage(1, CLUSTER, new TreeMap<>(), left, new TreeMap<>(), false));
+        admission.onImage(new ClusterImage(
+                1,
+                CLUSTER,
+                new TreeMap<>(),
+                left,
+                new TreeMap<>(),
+                false,
+                Releases.UNKNOWN,
+                ClusterSettings.NONE,
+                Zones.NONE));
     }
 
     private Optional<String> admit(Object link, Hello other) {

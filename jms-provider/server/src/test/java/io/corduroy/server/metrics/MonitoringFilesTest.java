@@ -45,8 +45,9 @@ class MonitoringFilesTest {
                 true,
                 TrafficCounts.NONE,
                 new LatencyHistogram(),
-                List.of(new SubscriptionSnapshot("news", "archive", "", true, 0, DispatchSnapshot.NONE)));
-        Availability cluster = new Availability(0, 0, List.of(new Availability.Replica(1, 1, true, 0)));
+                List.of(new SubscriptionSnapshot("news", "archive", "", true, 0, DispatchSnapshot.NONE)),
+                KafkaTransactionSnapshot.NONE);
+        Availability cluster = new Availability(0, 0, List.of(new Availability.Replica(1, 1, true, 0)), 0, 0);
 
         NodeSnapshot node = new NodeSnapshot(
                 0,
@@ -61,7 +62,7 @@ class MonitoringFilesTest {
                 Map.of("client", Instant.EPOCH),
                 List.of(),
                 Map.of(),
-                new NodeSnapshot.Extras(new Stalls().snapshot(0)));
+                new Stalls().snapshot(0));
         StringJoiner page = new StringJoiner("\n");
 
         PrometheusText.page(node.withProblems(List.of(new Problem(1, ProblemKind.FENCED, ""))), page::add);

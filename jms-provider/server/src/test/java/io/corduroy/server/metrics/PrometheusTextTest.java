@@ -22,16 +22,51 @@ class PrometheusTextTest {
     @Test
     void everyMetricHasItsDeclaredNameAndAnIntegerValue() {
         Rates rates = new Rates(0, 0);
-        DestinationSnapshot queue =
-                new DestinationSnapshot("queue", "a \\\n$1}", 1, 1, 0, 0, 0, rates, 12_345_678_901L, 0, 0, 0, 0);
-        PartitionSnapshot partition =
-                new PartitionSnapshot(2, false, 1, 0, 0, 0, 1, 1, 0, 1, rates, 0, new FlushMeter(), List.of(queue));
+        DestinationSnapshot queue = new DestinationSnapshot(
+                "queue",
+                "a \\\n$1}",
+                1,
+                1,
+                0,
+                0,
+                0,
+                rates,
+                12_345_678_901L,
+                0,
+                0,
+                0,
+                0,
+                0,
+                0,
+                0,
+                DispatchSnapshot.NONE,
+                0);
+        PartitionSnapshot partition = new PartitionSnapshot(
+                2,
+                false,
+                1,
+                0,
+                0,
+                0,
+                1,
+                1,
+                0,
+                1,
+                rates,
+                0,
+                new FlushMeter(),
+                List.of(queue),
+                true,
+                TrafficCounts.NONE,
+                new LatencyHistogram(),
+                List.of(),
+                KafkaTransactionSnapshot.NONE);
         List<String> names = new ArrayList<>();
         MetricDefinitions.OF_NODE.forEach(metric -> names.add(metric.prometheusName("corduroy_node_")));
         MetricDefinitions.OF_PARTITION.forEach(metric -> names.add(metric.prometheusName("corduroy_partition_")));
         MetricDefinitions.OF_DESTINATION.forEach(metric -> names.add(metric.prometheusName("corduroy_destination_")));
 
-        String text = PrometheusText.of(new NodeSnapshot(0, 0, 0, 0, 0, 0, List.of(partition)));
+        String text = PrometheusText.of(NodeSnapshot.of(List.of(partition), List.of()));
 
         assertThat(text.lines().filter(line -> !line.startsWith("#")))
                 .contains(

@@ -6,7 +6,6 @@ import io.micrometer.core.instrument.FunctionTimer;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.lang.management.ManagementFactory;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import javax.management.JMException;
 import javax.management.ObjectName;
@@ -19,19 +18,37 @@ class PublishersTest {
     private NodeSnapshot latest = nodeWith(List.of());
 
     private static NodeSnapshot nodeWith(List<PartitionSnapshot> partitions) {
-        return new NodeSnapshot(0, 0, 0, 0, 0, 0, partitions);
+        return NodeSnapshot.of(partitions, List.of());
     }
 
     private static PartitionSnapshot partition(int number) {
         return new PartitionSnapshot(
-                number, false, 1, 0, 0, 0, 1, 1, 0, 7, new Rates(0, 0), 0, new FlushMeter(), List.of());
+                number,
+                false,
+                1,
+                0,
+                0,
+                0,
+                1,
+                1,
+                0,
+                7,
+                new Rates(0, 0),
+                0,
+                new FlushMeter(),
+                List.of(),
+                true,
+                TrafficCounts.NONE,
+                new LatencyHistogram(),
+                List.of(),
+                KafkaTransactionSnapshot.NONE);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"a,b=c", "a:b", "a*", "a\"b"})
     void anyGroupHasAnMBean(String group) throws JMException {
         List<GroupSnapshot> groups = List.of(new GroupSnapshot(1, group, "events", 0, 0));
-        latest = new NodeSnapshot(0, 0, 0, 0, 0, 0, List.of(), latest.availability(), groups, Map.of());
+        latest = NodeSnapshot.of(List.of(), groups);
 
         try (JmxPublisher publisher = new JmxPublisher("test", () -> Optional.of(latest))) {
             publisher.publish(latest);

@@ -62,7 +62,7 @@ class PartitionStopTest {
         task.get(1, TimeUnit.MINUTES);
     }
 
-    private static final class NoQuorum implements Replication, PartitionRunner.ReplicaSide {
+    private static final class NoQuorum implements Replication, ReplicaRole {
         @Override
         public void onTurnEnding(PartitionEngine running) {}
 

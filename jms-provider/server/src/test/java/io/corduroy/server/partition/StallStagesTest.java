@@ -146,7 +146,7 @@ class StallStagesTest {
                 .toList();
     }
 
-    private static final class Quorum implements Replication, PartitionRunner.ReplicaSide {
+    private static final class Quorum implements Replication, ReplicaRole {
         final Semaphore flushes = new Semaphore(0);
         volatile int level = 1;
         long commitPosition;

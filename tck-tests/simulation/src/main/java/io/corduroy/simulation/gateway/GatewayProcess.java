@@ -190,11 +190,6 @@ final class GatewayProcess implements GatewayNode, Loop {
     }
 
     @Override
-    public boolean keepsBranchesByUser() {
-        return true;
-    }
-
-    @Override
     public CompletionStage<List<Map<String, String>>> ask(int node, String name, Map<String, String> arguments) {
         CompletableFuture<List<Map<String, String>>> rows = new CompletableFuture<>();
         stage.world.after(chance.delayUs(QUERY_US), () -> {
