@@ -48,7 +48,7 @@ final class InlinePartition implements PartitionShell {
             throw new UncheckedIOException(e);
         }
         settle();
-        engine.onConnected(CLIENT, new ClientInfo(true, "", ""));
+        engine.onConnected(CLIENT, ClientInfo.of(true, "", ""));
     }
 
     /** Submits a command without running the resulting tasks. */

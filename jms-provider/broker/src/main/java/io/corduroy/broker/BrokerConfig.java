@@ -29,7 +29,8 @@ import java.util.function.Predicate;
  *     agree
  * @param memoryBytes the partition's heap budget, from which all limits on client-driven memory derive
  * @param exemptFromDefaultRetention the topics for which no retention time is a choice, and holds for a new stream too
- * @param extras all later settings
+ * @param settingSources by key, the part of the configuration that gives a destination a setting: "defaults", or "rule" and its pattern
+ * @param tuning the thresholds, which only tests change
  */
 public record BrokerConfig(
         Durability durability,
@@ -46,131 +47,9 @@ public record BrokerConfig(
         Function<DestinationName, DestinationSettings> newDestinations,
         long memoryBytes,
         Predicate<DestinationName> exemptFromDefaultRetention,
-        Extras extras)
+        Function<DestinationName, Map<String, String>> settingSources,
+        Tuning tuning)
         implements PartitionSettings {
-
-    /**
-     * The settings from release 0.7.0 on. Another one needs no further constructor of the configuration.
-     *
-     * @param settingSources by key, the part of the configuration that gives a destination a setting: "defaults", or "rule" and its pattern
-     * @param tuning the thresholds, which only tests change
-     */
-    public record Extras(Function<DestinationName, Map<String, String>> settingSources, Tuning tuning) {
-        static final Extras NONE = new Extras(name -> Map.of(), Tuning.DEFAULTS);
-
-        /** With the default thresholds. */
-        public Extras(Function<DestinationName, Map<String, String>> settingSources) {
-            this(settingSources, Tuning.DEFAULTS);
-        }
-    }
-
-    private static final long DEFAULT_MEMORY_BYTES = 1L << 30;
-
-    /** A configuration that does not name the sources of its destination settings. */
-    public BrokerConfig(
-            Durability durability,
-            boolean autoCreate,
-            int maxMessageBytes,
-            long maxBodyBytes,
-            long maxPendingBytes,
-            long graceMs,
-            int readAheadBytes,
-            long checkpointBytes,
-            long relocationBytesPerSecond,
-            long laneMemoryBytes,
-            int entriesPerChunk,
-            Function<DestinationName, DestinationSettings> newDestinations,
-            long memoryBytes,
-            Predicate<DestinationName> exemptFromDefaultRetention) {
-        this(
-                durability,
-                autoCreate,
-                maxMessageBytes,
-                maxBodyBytes,
-                maxPendingBytes,
-                graceMs,
-                readAheadBytes,
-                checkpointBytes,
-                relocationBytesPerSecond,
-                laneMemoryBytes,
-                entriesPerChunk,
-                newDestinations,
-                memoryBytes,
-                exemptFromDefaultRetention,
-                Extras.NONE);
-    }
-
-    /** A configuration in which every new stream has a retention time. */
-    public BrokerConfig(
-            Durability durability,
-            boolean autoCreate,
-            int maxMessageBytes,
-            long maxBodyBytes,
-            long maxPendingBytes,
-            long graceMs,
-            int readAheadBytes,
-            long checkpointBytes,
-            long relocationBytesPerSecond,
-            long laneMemoryBytes,
-            int entriesPerChunk,
-            Function<DestinationName, DestinationSettings> newDestinations,
-            long memoryBytes) {
-        this(
-                durability,
-                autoCreate,
-                maxMessageBytes,
-                maxBodyBytes,
-                maxPendingBytes,
-                graceMs,
-                readAheadBytes,
-                checkpointBytes,
-                relocationBytesPerSecond,
-                laneMemoryBytes,
-                entriesPerChunk,
-                newDestinations,
-                memoryBytes,
-                name -> false);
-    }
-
-    /** A configuration for a partition that has 1 GiB of heap. */
-    public BrokerConfig(
-            Durability durability,
-            boolean autoCreate,
-            int maxMessageBytes,
-            long maxBodyBytes,
-            long maxPendingBytes,
-            long graceMs,
-            int readAheadBytes,
-            long checkpointBytes,
-            long relocationBytesPerSecond,
-            long laneMemoryBytes,
-            int entriesPerChunk,
-            Function<DestinationName, DestinationSettings> newDestinations) {
-        this(
-                durability,
-                autoCreate,
-                maxMessageBytes,
-                maxBodyBytes,
-                maxPendingBytes,
-                graceMs,
-                readAheadBytes,
-                checkpointBytes,
-                relocationBytesPerSecond,
-                laneMemoryBytes,
-                entriesPerChunk,
-                newDestinations,
-                DEFAULT_MEMORY_BYTES);
-    }
-
-    @Override
-    public Function<DestinationName, Map<String, String>> settingSources() {
-        return extras.settingSources;
-    }
-
-    /** The thresholds, which only tests change. */
-    public Tuning tuning() {
-        return extras.tuning;
-    }
 
     /** The default settings, which match {@link LogConfig#durable()}. */
     public static BrokerConfig defaults() {
@@ -186,7 +65,11 @@ public record BrokerConfig(
                 32L << 20,
                 32L << 20,
                 4_096,
-                name -> DestinationSettings.DEFAULTS);
+                name -> DestinationSettings.DEFAULTS,
+                1L << 30,
+                name -> false,
+                name -> Map.of(),
+                Tuning.DEFAULTS);
     }
 
     /**
@@ -348,7 +231,8 @@ public record BrokerConfig(
                     newDestinations,
                     memoryBytes,
                     exemptFromDefaultRetention,
-                    new Extras(settingSources, tuning));
+                    settingSources,
+                    tuning);
         }
     }
 }

@@ -17,19 +17,10 @@ import java.util.Set;
  */
 public record ClientInfo(
         boolean resumable, String clientId, String user, boolean userIdRequired, int protocolVersion, Subject subject) {
-    /** For an ordinary user without groups. */
-    public ClientInfo(boolean resumable, String clientId, String user, boolean userIdRequired, int protocolVersion) {
-        this(resumable, clientId, user, userIdRequired, protocolVersion, new Subject(user, Set.of(), false));
-    }
-
-    /** For a client with the newest protocol version. */
-    public ClientInfo(boolean resumable, String clientId, String user, boolean userIdRequired) {
-        this(resumable, clientId, user, userIdRequired, ProtocolVersion.NEWEST);
-    }
-
-    /** For a client whose messages need no JMSXUserID. */
-    public ClientInfo(boolean resumable, String clientId, String user) {
-        this(resumable, clientId, user, false);
+    /** An ordinary user without groups, whose client has the newest protocol version and needs no JMSXUserID. */
+    public static ClientInfo of(boolean resumable, String clientId, String user) {
+        return new ClientInfo(
+                resumable, clientId, user, false, ProtocolVersion.NEWEST, new Subject(user, Set.of(), false));
     }
 
     ClientIdentity identity() {

@@ -31,6 +31,7 @@ import io.corduroy.broker.destination.LayoutFence;
 import io.corduroy.broker.destination.Outboxes;
 import io.corduroy.broker.destination.Placement;
 import io.corduroy.broker.destination.Quotas;
+import io.corduroy.broker.destination.RelayMigration;
 import io.corduroy.broker.destination.TopicMoves;
 import io.corduroy.broker.destination.VirtualTopics;
 import io.corduroy.broker.destination.WildcardReplication;
@@ -43,7 +44,6 @@ import io.corduroy.broker.kafka.KafkaTransactions;
 import io.corduroy.broker.lane.LaneMemory;
 import io.corduroy.broker.port.Effects;
 import io.corduroy.broker.port.Logs;
-import io.corduroy.broker.relay.Relay;
 import io.corduroy.broker.replay.ReplayService;
 import io.corduroy.broker.send.Sends;
 import io.corduroy.broker.settings.SettingWarnings;
@@ -108,7 +108,7 @@ final class PartitionComponents {
     final WildcardTopics wildcards;
     final TopicMoves moves;
     final IdleSweep idle;
-    final Relay relay;
+    final RelayMigration relays;
     final WildcardReplication wildcardCopies;
     final LayoutFence fence;
     final DeadLetterCopies copies;
@@ -146,7 +146,7 @@ final class PartitionComponents {
         oldest = new OldestMessages(state, port, dispatcher);
         Placement placement = new Placement(partition, effects);
         fence = new LayoutFence(state, journal, placement, effects);
-        Deletions deletions = new Deletions(placement, state, journal, dispatcher, fence);
+        Deletions deletions = new Deletions(state, journal, dispatcher, fence);
         outboxes = new Outboxes(context, placement, deletions);
         BoundQueueDepths depths = new BoundQueueDepths(state, journal, outboxes, effects);
 
@@ -164,14 +164,14 @@ final class PartitionComponents {
         TransactionCoordinator coordinator = new TransactionCoordinator(state.preparations(), journal, effects);
         transactions = new Transactions(context, inDoubt, coordinator, redelivery);
         clients = new AttachedClients(context, awaited, slices);
-        relay = new Relay(partition, state, journal, deletions, effects);
+        relays = new RelayMigration(context, placement);
         moves = new TopicMoves(context, clients);
         idle = new IdleSweep(context, clients, deletions, moves);
         XABranches branches = new XABranches(context, clients, transactions, inDoubt, coordinator);
         outcomes = new OutcomeResolver(context, clients, transactions, inDoubt, coordinator);
         limits = new RequestLimits(partition, config, state, journal, clients);
         SelectorSweep selectors = new SelectorSweep(state, journal, port, dispatcher);
-        Quotas quotas = new Quotas(placement, state, journal, depths, selectors::unsweptCount);
+        Quotas quotas = new Quotas(state, journal, depths, selectors::unsweptCount);
         sends = new Sends(context, deletions, placement, quotas, transactions, clients, limits.memory);
         virtualTopics = new VirtualTopics(state, journal, outboxes, depths, selectors::sweptBelow);
         Expiry expiry = new Expiry(
@@ -244,7 +244,8 @@ final class PartitionComponents {
                 branches,
                 deliveries,
                 administration,
-                new DestinationOpener(context, placement, fence, wildcards, moves, relay),
+                new DestinationOpener(context, placement, fence, wildcards, moves),
+                relays,
                 idle.destinations(),
                 frameRules);
         clients.use(new SessionCleanup(sends, transactions, inDoubt, deliveries));

@@ -111,9 +111,9 @@ final class TurnRunner {
             parts.wildcards.sweep();
             parts.moves.run();
             parts.idle.run();
-            parts.relay.run();
             boolean more = parts.timers.run();
             more |= parts.virtualTopics.run();
+            parts.relays.run();
             parts.sends.unblock();
             more |= parts.tasks.run();
             more |= parts.replays.run(parts.maintenance.isPagingBehind()
@@ -162,7 +162,7 @@ final class TurnRunner {
             dueMs = Math.min(dueMs, Math.min(parts.groups.nextDueMs(), parts.sends.nextDueMs()));
             dueMs = Math.min(dueMs, parts.compactor.nextDueMs());
             dueMs = Math.min(dueMs, Math.min(parts.idle.nextDueMs(), parts.virtualTopics.nextDueMs()));
-            dueMs = Math.min(dueMs, parts.kafka.nextDueMs());
+            dueMs = Math.min(dueMs, Math.min(parts.kafka.nextDueMs(), parts.relays.nextDueMs()));
             dueMs = Math.min(dueMs, parts.deliveries.receipts.nextDueMs());
         }
         dueMs = Math.min(dueMs, Math.min(journal.flushDueMs(), parts.heldBack.nextDueMs()));

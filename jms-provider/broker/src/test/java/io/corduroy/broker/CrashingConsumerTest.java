@@ -3,7 +3,6 @@ package io.corduroy.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.protocol.frame.ClientFrame;
-import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.frame.ServerFrame.Deliver;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -92,40 +91,5 @@ class CrashingConsumerTest {
         }
 
         assertThat(consuming(1).takeTexts()).containsExactly("unseen");
-    }
-
-    @Test
-    void theFirstMessageOfAVersion1ClientIsPresumedSeen() {
-        sender.send(producer, queue, numbers(0, 20));
-
-        for (int i = 0; i < 10; i++) {
-            TestClient client = consumingWithVersion1();
-            client.credit(1, 1); // its application calls receive
-            partition.settle();
-            crash(client);
-        }
-
-        assertThat(partition.depth(queue)).isEqualTo(19);
-        assertThat(consuming(1).takeTexts()).containsExactly("1");
-    }
-
-    @Test
-    void aVersion1ApplicationThatNeverReceivesCausesNoDeadLetter() {
-        sender.send(producer, queue, "unseen");
-
-        for (int i = 0; i < 15; i++) {
-            crash(consumingWithVersion1());
-        }
-
-        assertThat(consuming(1).takeTexts()).containsExactly("unseen");
-    }
-
-    private TestClient consumingWithVersion1() {
-        TestClient client = partition.connect(new TestClient(partition));
-        partition.engine.onConnected(client.id, new ClientInfo(true, "", "", false, 1));
-        client.ask(new ClientFrame.Attach(1, client.nextRequest()), ServerFrame.Attached.class);
-        client.consume(1, queue, 100);
-        client.all(ServerFrame.Recall.class).forEach(recall -> client.release(1, false, List.of()));
-        return client;
     }
 }

@@ -3,22 +3,17 @@ package io.corduroy.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.protocol.frame.ClientFrame;
-import io.corduroy.protocol.frame.FrameVersions;
 import io.corduroy.protocol.frame.ServerFrame;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** The return of an expired message crosses a recall, and is not taken for its response. */
 class CrossedRecallTest {
     private final TestPartition partition = new TestPartition();
     private final TestClient client = new TestClient(partition);
 
-    private List<ServerFrame.Deliver> prefetchAndRecall(int version, long attachedAs) {
-        partition.connect(client);
-        partition.engine.onConnected(client.id, new ClientInfo(true, "", "", false, version));
-        client.ask(new ClientFrame.Attach(1, client.nextRequest(), attachedAs), ServerFrame.Attached.class);
+    private List<ServerFrame.Deliver> prefetchAndRecall() {
+        client.attach();
         int queue = client.open(TestClient.ORDERS);
         long producer = client.producer(1);
         client.tell(client.draft(producer, queue, "expires").timeToLiveMs(200).frame());
@@ -31,15 +26,12 @@ class CrossedRecallTest {
         return prefetched;
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {1, 2})
-    void nothingOvertakesTheRecalledMessages(int version) {
-        List<ServerFrame.Deliver> prefetched = prefetchAndRecall(version, 0);
+    @Test
+    void nothingOvertakesTheRecalledMessages() {
+        List<ServerFrame.Deliver> prefetched = prefetchAndRecall();
 
-        client.done(FrameVersions.fit(
-                new ClientFrame.Release(
-                        1, client.nextRequest(), 1, 1, false, TestClient.rangesOf(prefetched.subList(0, 1)), true),
-                version));
+        client.done(new ClientFrame.Release(
+                1, client.nextRequest(), 1, 1, false, TestClient.rangesOf(prefetched.subList(0, 1)), true));
         client.credit(1, 3);
         client.release(1, false, prefetched.subList(1, 2));
         client.credit(1, 3);
@@ -48,10 +40,9 @@ class CrossedRecallTest {
     }
 
     /** A client without prefetch would release the surplus, and a later message on its way would overtake it. */
-    @ParameterizedTest
-    @ValueSource(ints = {5, 7})
-    void creditThatCrossedTheRecallIsVoidAsItIsInTheClient(int version) {
-        List<ServerFrame.Deliver> prefetched = prefetchAndRecall(version, 0);
+    @Test
+    void creditThatCrossedTheRecallIsVoidAsItIsInTheClient() {
+        List<ServerFrame.Deliver> prefetched = prefetchAndRecall();
 
         client.credit(1, 1);
         client.release(1, false, prefetched);
@@ -60,38 +51,19 @@ class CrossedRecallTest {
         assertThat(client.takeTexts()).containsExactly("urgent");
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {1, 2})
-    void dispatchContinuesIfTheExpiredMessageIsTheResponse(int version) {
-        List<ServerFrame.Deliver> prefetched = prefetchAndRecall(version, 0);
+    @Test
+    void dispatchContinuesIfTheExpiredMessageIsTheResponse() {
+        List<ServerFrame.Deliver> prefetched = prefetchAndRecall();
 
         client.release(1, false, prefetched.subList(0, 1));
-        client.all(ServerFrame.Recall.class).forEach(again -> client.release(1, false, List.of()));
         client.credit(1, 3);
 
         assertThat(client.takeTexts()).containsExactly("urgent", "b");
     }
 
     @Test
-    void aReleaseThatVersion1RepeatsAfterAReconnectIsNoResponse() {
-        partition.connect(client);
-        long number = client.ask(new ClientFrame.Attach(1, client.nextRequest()), ServerFrame.Attached.class)
-                .client();
-        partition.disconnect(client, false);
-        List<ServerFrame.Deliver> prefetched = prefetchAndRecall(1, number);
-
-        client.release(1, false, List.of());
-        client.resumed();
-        client.credit(1, 3);
-        client.release(1, false, prefetched);
-        client.credit(1, 3);
-
-        assertThat(client.takeTexts()).containsExactly("urgent", "a", "b");
-    }
-
-    @Test
-    void theRecalledPrefetchOfVersion1GoesToNoCompetitorOutOfOrder() {
-        List<ServerFrame.Deliver> prefetched = prefetchAndRecall(1, 0);
+    void theRecalledPrefetchGoesToNoCompetitorOutOfOrder() {
+        List<ServerFrame.Deliver> prefetched = prefetchAndRecall();
         TestClient competitor = TestClient.attached(partition);
         competitor.consume(1, competitor.open(TestClient.ORDERS), 10);
         client.release(1, false, prefetched);

@@ -139,23 +139,4 @@ class LevelOneSharesTest {
         assertThat(partition.engine.state().destination(TestClient.ORDERS)).isNotNull();
         assertThat(client.all(ServerFrame.DestinationOpened.class)).hasSize(1);
     }
-
-    @Test
-    void aForcedDeletionByAVersion1ClientIsRefusedIfAShareMayHaveComeBack() {
-        partition.placement = name -> 1;
-        TestClient operator = new TestClient(partition);
-        partition.connect(operator);
-        partition.engine.onConnected(operator.id, new ClientInfo(true, "", "", false, 1));
-        operator.ask(new ClientFrame.Attach(1, operator.nextRequest(), 0), ServerFrame.Attached.class);
-        operator.done(operator.admin("queue.create", Map.of("name", "orders", "partitions", "2")));
-        Map<String, String> fsynced = Map.of("name", "orders", "force", "true");
-
-        operator.rows("queue.stat", Map.of("name", "orders"));
-        TestClient.attached(partition).open(TestClient.ORDERS);
-
-        assertThat(operator.failed(operator.admin("queue.delete", fsynced)).text())
-                .contains("try again");
-        operator.rows("queue.stat", Map.of("name", "orders"));
-        operator.done(operator.admin("queue.delete", fsynced));
-    }
 }

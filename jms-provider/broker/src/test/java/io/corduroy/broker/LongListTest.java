@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.corduroy.broker.admin.AdminBudget;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
-import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.frame.ServerFrame;
 import java.util.ArrayList;
 import java.util.List;
@@ -111,19 +110,6 @@ class LongListTest {
         assertThat(client.take(ServerFrame.Rows.class).rows().get(0))
                 .containsEntry("subscriptions", "600")
                 .containsEntry("oldest-ms", "1234");
-    }
-
-    @Test
-    void aReleasedClientIsToldHowToNarrowIt() {
-        TestClient released = new TestClient(partition);
-        released.protocolVersion = ProtocolVersion.V2;
-        released.attach();
-
-        assertThat(released.failed(released.admin("queue.list", Map.of())).text())
-                .contains("--pattern or --limit");
-        assertThat(released.rows("queue.list", Map.of("limit", "200")))
-                .extracting(row -> row.get("name"))
-                .isEqualTo(names.subList(0, 200));
     }
 
     @Test

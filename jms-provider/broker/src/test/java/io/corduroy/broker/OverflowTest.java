@@ -3,8 +3,8 @@ package io.corduroy.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.broker.record.ClusterLevel;
+import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.ErrorCode;
-import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
@@ -228,13 +228,12 @@ class OverflowTest {
     @Test
     void rejectsAClientThatCannotWait() {
         alter("queue", "max-messages", "1", "overflow", "block");
-        TestClient released = new TestClient(partition);
-        released.protocolVersion = ProtocolVersion.V2;
-        released.attach();
+        TestClient service = new TestClient(partition, ClientInstanceId.internal(1), "", false);
+        service.attach();
 
-        released.send(released.producer(1), queue, "1", "2");
+        service.send(service.producer(1), queue, "1", "2");
 
-        assertThat(released.take(ServerFrame.SendRejected.class).code()).isEqualTo(ErrorCode.RESOURCE_EXHAUSTED);
+        assertThat(service.take(ServerFrame.SendRejected.class).code()).isEqualTo(ErrorCode.RESOURCE_EXHAUSTED);
     }
 
     @Test

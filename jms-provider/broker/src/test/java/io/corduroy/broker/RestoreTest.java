@@ -15,7 +15,6 @@ import io.corduroy.protocol.BranchState;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.MetadataImage;
-import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
@@ -212,18 +211,14 @@ class RestoreTest {
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void theOriginalRefusesAReleasedClientOfItsCopyAndGoesOnServingOthers(boolean mirrored) {
+    @Test
+    void theSourceOfAMirrorRefusesAClientOfItsCopyAndGoesOnServingOthers() {
         TestPartition copy = new TestPartition();
         copy.nowMs = 1_700_000_000_000L;
         copy.restore(partition.disk);
-        if (mirrored) {
-            partition.engine.onMirrorAt(7, 1, partition.nowMs);
-        }
+        partition.engine.onMirrorAt(7, 1, partition.nowMs);
         TestClient own = TestClient.attached(partition);
         TestClient later = new TestClient(partition);
-        later.protocolVersion = ProtocolVersion.V3;
         partition.connect(later);
 
         ServerFrame.Refused refusal = later.ask(
@@ -232,7 +227,7 @@ class RestoreTest {
                 ServerFrame.Refused.class);
 
         assertThat(refusal.text()).contains("older history");
-        assertThat(refusal.code().passes()).isEqualTo(mirrored);
+        assertThat(refusal.code().passes()).isTrue();
         assertThat(own.open(TestClient.ORDERS)).isPositive();
     }
 

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.broker.state.Subscription;
 import io.corduroy.protocol.BranchId;
-import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
@@ -73,11 +72,10 @@ class RollbackBesideCompetitorTest {
         failing.acknowledge(1, last);
     }
 
-    /** Only protocol version 1 does not report the last settled message. */
     private void resume(TestClient client, List<Deliver> held, List<Deliver> settled) {
         client.attach();
         client.done(client.consumer(1, 1, queue, SubscriptionSpec.OF_QUEUE, "", 0, TestClient.rangesOf(held)));
-        if (client.protocolVersion >= ProtocolVersion.V2 && !settled.isEmpty()) {
+        if (!settled.isEmpty()) {
             client.release(1, true, settled);
         }
         client.resumed();
@@ -130,10 +128,8 @@ class RollbackBesideCompetitorTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"3, 1, 1", "3, 300, 1", "3, 1500, 2", "2, 300, 1", "2, 9000, 1", "2, 1500, 2", "1, 1, 1", "1, 1500, 2"})
-    void afterACrashTheyWaitForTheCompetitor(int protocolVersion, int count, int step) {
-        failing.protocolVersion = protocolVersion;
-        competitor.protocolVersion = protocolVersion;
+    @CsvSource({"1, 1", "300, 1", "1500, 2", "9000, 1"})
+    void afterACrashTheyWaitForTheCompetitor(int count, int step) {
         rollBackAndPass(count, step);
 
         crashAndResume();
@@ -211,10 +207,8 @@ class RollbackBesideCompetitorTest {
         assertThat(competitor.takeTexts()).containsExactly("2", "3");
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {1, 3})
-    void theyReturnToTheirConsumerWhenTheCompetitorCloses(int protocolVersion) {
-        failing.protocolVersion = protocolVersion;
+    @Test
+    void theyReturnToTheirConsumerWhenTheCompetitorCloses() {
         rollBackAndPass(300, 1);
         crashAndResume();
         failing.credit(1, PLENTY);

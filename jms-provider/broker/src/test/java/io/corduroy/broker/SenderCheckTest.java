@@ -2,17 +2,24 @@ package io.corduroy.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.broker.access.Subject;
 import io.corduroy.broker.send.SenderCheck;
 import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.message.MessageEncoder;
 import io.corduroy.protocol.message.MessageFields;
 import java.nio.ByteBuffer;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class SenderCheckTest {
-    private static final ClientInfo ALICE = new ClientInfo(true, "", "alice");
-    private static final ClientInfo NONE = new ClientInfo(true, "", "", true);
+    private static final ClientInfo ALICE = ClientInfo.of(true, "", "alice");
+    private static final ClientInfo NONE = requiringUserId("");
+
+    private static ClientInfo requiringUserId(String user) {
+        return new ClientInfo(true, "", user, true, ProtocolVersion.NEWEST, new Subject(user, Set.of(), false));
+    }
 
     private static ByteBuffer from(String user) {
         return MessageEncoder.encode(new MessageFields()
@@ -53,7 +60,7 @@ class SenderCheckTest {
 
     @Test
     void refusesAMessageWithoutAUserIfOneIsRequired() {
-        ClientInfo strict = new ClientInfo(true, "", "alice", true);
+        ClientInfo strict = requiringUserId("alice");
 
         assertThat(SenderCheck.validationError(strict.identity(), withoutUser()))
                 .contains("login.populate-user-id");

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.message.DuplicateDetection;
@@ -181,20 +180,5 @@ class SenderIdTest {
 
         assertThat(partition.depth(queue)).isEqualTo(10_002 + forgotten);
         partition.assertRebuilt();
-    }
-
-    @Test
-    void anOlderClientThatForwardsTheBytesSendsANewMessage() {
-        send(queue, message(ID, true));
-        TestClient older = new TestClient(partition);
-        older.protocolVersion = ProtocolVersion.V3;
-        older.attach();
-
-        send(older, older.producer(1), queue, message(ID, true));
-        client.consume(1, queue, 5);
-
-        assertThat(client.deliveries())
-                .extracting(each -> ForeignHeader.of(each.message()).isPresent())
-                .containsExactly(true, false);
     }
 }

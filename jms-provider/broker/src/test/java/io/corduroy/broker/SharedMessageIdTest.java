@@ -5,9 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.protocol.MessageIdentity;
 import io.corduroy.protocol.Origin;
-import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.frame.ClientFrame.Send;
-import io.corduroy.protocol.frame.FrameVersions;
 import org.junit.jupiter.api.Test;
 
 /** A client may give a new message the JMSMessageID of another, but cannot pass it off as moved. */
@@ -41,11 +39,6 @@ class SharedMessageIdTest {
         assertThat(sendAndConsume(ClusterLevel.L2, COPY).deliveries())
                 .singleElement()
                 .satisfies(delivery -> assertThat(delivery.origin()).isEqualTo(Origin.HERE));
-    }
-
-    @Test
-    void anOlderServerGetsAPlainSend() {
-        assertThat(FrameVersions.fit(send(1, 1, COPY), ProtocolVersion.V2)).isEqualTo(send(1, 1, Origin.HERE));
     }
 
     @Test

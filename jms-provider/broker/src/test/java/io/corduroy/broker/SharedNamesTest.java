@@ -6,7 +6,6 @@ import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationName.Kind;
 import io.corduroy.protocol.ErrorCode;
-import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.routing.TopicPattern;
@@ -16,8 +15,6 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** What users could take from each other without a right: bindings, wildcard patterns and the names of temporary queues. */
 @Tag("slow")
@@ -51,17 +48,12 @@ class SharedNamesTest {
         service.rows(verb, arguments);
     }
 
-    private TestClient user(String name, int version) {
+    private TestClient user(String name) {
         TestClient client = new TestClient(partition);
         client.user = name;
-        client.protocolVersion = version;
         client.attach();
         client.resumed();
         return client;
-    }
-
-    private TestClient user(String name) {
-        return user(name, ProtocolVersion.NEWEST);
     }
 
     private ClientFrame.OpenConsumer binding(TestClient client, Map<String, String> options) {
@@ -84,21 +76,20 @@ class SharedNamesTest {
         return new ClientFrame.OpenDestination(1, client.nextRequest(), name, true);
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {ProtocolVersion.V2, ProtocolVersion.V4, ProtocolVersion.V5})
-    void aPossibleSendDoesNotBindForAReaderWithoutTheTopic(int version) {
+    @Test
+    void aPossibleSendDoesNotBindForAReaderWithoutTheTopic() {
         grant("role:guests", "browse", "queue:Consumer.guest.*");
         administer("acl.assign", Map.of("principal", "group:visitors", "role", "guests"));
 
         for (String name : List.of("service", "root")) {
-            TestClient sender = user(name, version);
+            TestClient sender = user(name);
             assertThat(sender.failed(binding(sender, Map.of())).text())
                     .contains("corduroy subscription create 'VirtualTopic.pay' 'Consumer.guest.");
         }
         assertThat(partition.engine.state().subscription(INBOX.binding())).isNull();
 
         grant("role:guests", "consume", "topic:VirtualTopic.*");
-        TestClient sender = user("service", version);
+        TestClient sender = user("service");
         sender.done(binding(sender, Map.of()));
     }
 
@@ -106,21 +97,11 @@ class SharedNamesTest {
     void aBindingForAReaderIsMadeAndThenServesSenders() {
         grant("user:guest", "consume", "queue:Consumer.guest.*");
         TestClient reader = user("service");
-        TestClient sender = user("service", ProtocolVersion.V4);
+        TestClient sender = user("service");
 
         reader.done(binding(reader, FOR_READER));
 
         sender.done(binding(sender, Map.of()));
-    }
-
-    @Test
-    void anOlderClientBindsAQueueThatItCanOnlyRead() {
-        grant("user:operator", "browse", "queue:*");
-        grant("user:guest", "consume", "queue:Consumer.guest.*");
-        grant("user:guest", "consume", "topic:VirtualTopic.*");
-        TestClient reader = user("guest", ProtocolVersion.V4);
-
-        reader.done(binding(reader, Map.of()));
     }
 
     @Test

@@ -5,7 +5,6 @@ import io.corduroy.protocol.BranchState;
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.LaneRange;
-import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer.Mode;
@@ -36,8 +35,6 @@ final class TestClient {
     final boolean resumable;
     /** The authenticated user. */
     String user = "";
-
-    int protocolVersion = ProtocolVersion.NEWEST;
 
     final List<ServerFrame> received = new ArrayList<>();
     private final TestPartition partition;

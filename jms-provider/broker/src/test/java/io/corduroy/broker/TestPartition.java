@@ -11,6 +11,7 @@ import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.StateReader;
 import io.corduroy.broker.storage.RestoredLog;
 import io.corduroy.log.CheckpointTask;
+import io.corduroy.log.Durability;
 import io.corduroy.log.FlushTask;
 import io.corduroy.log.LogConfig;
 import io.corduroy.log.MaintenanceTask;
@@ -355,9 +356,7 @@ final class TestPartition implements PartitionShell {
 
     TestClient connect(TestClient client) {
         clients.put(client.id, client);
-        engine.onConnected(
-                client.id,
-                new ClientInfo(client.resumable, client.clientId, client.user, false, client.protocolVersion));
+        engine.onConnected(client.id, ClientInfo.of(client.resumable, client.clientId, client.user));
         return client;
     }
 
@@ -380,6 +379,19 @@ final class TestPartition implements PartitionShell {
             afterTurn.run();
             check();
         } while (again);
+    }
+
+    /** Writes a record that no leader writes, behind the engine's back. A {@link #crash} must follow. */
+    void plant(ByteBuffer record) {
+        settle();
+        log.append(nowMs, record, Durability.FORCED);
+        for (FlushTask task = log.takeForcedFlush(); task != null; task = log.takeForcedFlush()) {
+            try {
+                log.onFlushed(task.run());
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
     }
 
     /** Runs tasks and turns until nothing is left to do, including lingering flushes. */

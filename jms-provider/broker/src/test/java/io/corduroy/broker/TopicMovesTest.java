@@ -3,6 +3,7 @@ package io.corduroy.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.broker.port.Forwarder;
+import io.corduroy.broker.record.RecordWriter;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.RelayDirection;
 import io.corduroy.protocol.AdminRequest;
@@ -11,7 +12,6 @@ import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.MessageIdentity;
 import io.corduroy.protocol.Origin;
-import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.ShareLayout;
 import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame;
@@ -26,7 +26,6 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Partition 2 hands the topics of a new pattern over to partition 1. */
@@ -347,94 +346,26 @@ class TopicMovesTest {
                 .isEqualTo(ofPattern ? List.of() : List.of(ErrorCode.DESTINATION_UNKNOWN));
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {ProtocolVersion.OLDEST, ProtocolVersion.V2})
-    void topicsThatAReleasedClientHasOpenedOrCreatedStay(int version) {
-        TestClient released = new TestClient(partition);
-        released.protocolVersion = version;
-        released.attach();
-        released.open(TOPIC);
-        int created = released.open(topic("c.d"));
-        partition.disconnect(released, true);
-        partition.assertRebuilt();
-        DestinationName everything = topic(TopicPattern.PREFIX + ">");
-        subscriber.open(everything);
-
-        gather(everything);
-
-        assertThat(mayHaveSubscribed()).isTrue();
-        assertThat(hasMoved(topic) || hasMoved(created)).isFalse();
-    }
-
-    private TestClient firstReleaseClient() {
+    /** Restarts with a relay that an earlier leader has created. The gathering partition does not respond. */
+    private void restartWithRelay() {
         partition.forwarder = Optional.of(new Unused() {
             @Override
-            public void openShares(DestinationName name, Consumer<Reply> whenEnded) {
-                whenEnded.accept(Reply.of(List.of()));
-            }
-
-            @Override
-            public void call(int number, OperationCall call, Map<String, String> arguments, Consumer<Reply> whenEnded) {
-                whenEnded.accept(Reply.of(List.of()));
-            }
-
-            @Override
-            public void forward(DestinationName outbox, DestinationName target, Consumer<Optional<String>> whenEnded) {
-                assertThat(target).isEqualTo(TOPIC);
-            }
+            public void call(
+                    int number, OperationCall call, Map<String, String> arguments, Consumer<Reply> whenEnded) {}
         });
-        TestClient old = new TestClient(partition);
-        old.protocolVersion = ProtocolVersion.OLDEST;
-        old.attach();
-        return old;
-    }
-
-    private List<String> relayedTexts() {
-        Destination home = Objects.requireNonNull(partition.engine.state().destination(topic));
-        TestClient transfer = new TestClient(partition, ClientInstanceId.internal(1), "", false);
-        transfer.attach();
-        transfer.consume(1, transfer.open(RelayDirection.outboxOf(home, 1)), 10);
-        return transfer.takeTexts();
-    }
-
-    @Test
-    void aFirstReleaseClientThatOpensDuringTheRoundKeepsTheTopicHere() {
-        TestClient old = firstReleaseClient();
-        gather();
-        old.tell(new ClientFrame.OpenDestination(HOME, old.nextRequest(), TOPIC, true));
-
-        forget(publisher);
-
-        assertThat(old.all(ServerFrame.DestinationOpened.class)).hasSize(1);
-        assertThat(mayHaveSubscribed()).isTrue();
-        assertThat(hasMoved(topic)).isFalse();
-    }
-
-    @Test
-    void aFirstReleaseClientThatOpensWhileTheMoveIsBeingRecordedHasEverythingRelayedInOrder() {
-        TestClient old = firstReleaseClient();
-        long session = old.producer(1);
-        gather();
-        tellForgotten(publisher);
-        partition.turn();
-        assertThat(hasMoved(topic)).isFalse();
-
-        old.sendIn(1, session, old.open(TOPIC), "a", "b");
-        firstReleaseClient().open(TOPIC);
-        old.done(old.commit(1, 2, 0));
-        old.send(session, topic, "c");
-
-        assertThat(relayedTexts()).containsExactly("a", "b", "c");
+        SubscriptionSpec relay = RelayDirection.FROM_HOME.specFor(
+                Objects.requireNonNull(partition.engine.state().destination(topic)));
+        partition.plant(new RecordWriter().subscriptionCreated(topic, relay, ""));
+        partition.crash();
     }
 
     @Test
     void aMovedTopicsHomeTakesWhatIsRelayedToIt() {
         gather();
         forget(publisher);
-        TestClient old = firstReleaseClient();
-        old.tell(old.consumer(1, 1, old.open(TOPIC), DURABLE, "", 10, List.of()));
-        partition.settle();
-        partition.advance(100);
+        restartWithRelay();
+        partition.plant(new RecordWriter().subscriptionCreated(topic, DURABLE, ""));
+        partition.crash();
         TestClient transfer = new TestClient(partition, ClientInstanceId.internal(1), "", false);
         transfer.attach();
         Origin origin = new Origin(Origin.textOf(TOPIC), "COMMAND", Optional.of(new MessageIdentity(2, 3, 4)));
@@ -443,35 +374,31 @@ class TopicMovesTest {
                 HOME, transfer.producer(1), 1, topic, 1, true, true, 4, 5, 0, 0, "", 0, origin, TestClient.text("a")));
         transfer.done(transfer.commit(1, 1, 0));
 
-        assertThat(old.takeTexts()).containsExactly("a");
+        assertThat(partition.depth(transfer.open(new DestinationName(
+                        DestinationName.Kind.QUEUE, "backlog." + TOPIC.name() + "." + DURABLE.name()))))
+                .isOne();
     }
 
     /** The session's later sends go straight to the gathering partition, and would overtake relayed ones. */
-    @ParameterizedTest
-    @CsvSource({"true,false", "true,true", "false,false"})
-    void aTransactionsSendsFromBeforeTheMoveAreNotRelayed(boolean persistent, boolean crash) {
-        Consumer<String> send = text -> publisher.tell(publisher.message(
-                producer, publisher.nextSequence(producer), topic, 1, persistent, 4, TestClient.text(text)));
-        TestClient old = firstReleaseClient();
+    @Test
+    void aTransactionsSendsFromBeforeTheMoveAreNotRelayed() {
         int queue = publisher.open(TestClient.ORDERS);
         gather();
-        send.accept("arrives before the move");
+        publisher.sendIn(1, producer, topic, "arrives before the move");
         publisher.sendIn(1, producer, queue, "unaffected");
         forget(publisher);
-        old.tell(new ClientFrame.OpenDestination(HOME, old.nextRequest(), TOPIC, true));
-        send.accept("arrives while the relay starts");
-        partition.settle();
-        send.accept("arrives later");
-        old.send(old.producer(1), topic, "old");
-        if (crash) {
-            partition.assertRebuilt();
-            partition.crash();
-            publisher.attach();
-        }
 
-        publisher.done(publisher.commit(1, 4, 0));
+        restartWithRelay();
+        publisher.attach();
+        publisher.sendIn(1, producer, topic, "arrives later");
+        publisher.done(publisher.commit(1, 3, 0));
 
-        assertThat(relayedTexts()).containsExactly("old");
+        assertThat(partition
+                        .engine
+                        .state()
+                        .destination(RelayDirection.outboxOf(
+                                Objects.requireNonNull(partition.engine.state().destination(topic)), 1)))
+                .isNull();
         assertThat(partition.depth(queue)).isOne();
         partition.assertRebuilt();
     }

@@ -52,7 +52,7 @@ final class GrowthNotice {
                         rules:
                           - match: "queue:*"
                             layout: even
-                    Such queues are closed to clients of release 1, and delete-after-idle does not apply to them.
+                    The setting delete-after-idle does not apply to such queues.
                     """, count, total, modulus == 1 ? "log partition 1" : "log partitions 1 to " + modulus);
             if (count == 1) {
                 err.println(

@@ -70,7 +70,7 @@ final class ServerSplit extends Action {
     @Option(
             names = "--allow-gathering",
             description =
-                    "Accept that clients of release 1 lose the named subscriptions of gathered topics, and gathered streams.")
+                    "Accept that delete-after-idle no longer applies to the topics that are gathered on log partition 1.")
     private boolean allowGathering;
 
     @Option(names = "--dry-run", description = "Print the plan and what prevents it, and write nothing.")
@@ -154,9 +154,8 @@ final class ServerSplit extends Action {
             obstacles.add("--gather " + pattern + " matches no topic; give a name or a pattern such as 'orders.>'");
         }
         if (!allowGathering && !plan.gathered().isEmpty()) {
-            obstacles.add(
-                    "clients of release 1 cannot use gathered streams, or named subscriptions of gathered topics such as "
-                            + plan.gathered().get(0) + "; add --allow-gathering if none needs to");
+            obstacles.add("delete-after-idle does not apply to gathered topics such as "
+                    + plan.gathered().get(0) + "; add --allow-gathering to accept that");
         }
         if (roomBytes < plan.neededBytes()) {
             obstacles.add("the disk of " + target + " has only " + (roomBytes >> MIB_SHIFT)

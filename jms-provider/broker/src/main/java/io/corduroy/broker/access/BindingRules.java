@@ -1,7 +1,6 @@
 package io.corduroy.broker.access;
 
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.WireFeature;
 import io.corduroy.protocol.routing.VirtualQueue;
 import java.util.Optional;
 import java.util.Set;
@@ -15,9 +14,8 @@ public final class BindingRules {
     private BindingRules() {}
 
     /** Why the binding is refused; empty if it is permitted. */
-    public static Optional<String> refusalOfSend(
-            AccessPolicy policy, Permissions binder, int protocolVersion, VirtualQueue binding) {
-        if (!policy.enforced() || (!WireFeature.BINDING_PURPOSE.isIn(protocolVersion) && onlyReads(binder, binding))) {
+    public static Optional<String> refusalOfSend(AccessPolicy policy, VirtualQueue binding) {
+        if (!policy.enforced()) {
             return Optional.empty();
         }
         boolean leaks = policy.entries().stream()
@@ -28,7 +26,7 @@ public final class BindingRules {
                 .anyMatch(user -> reads(user, binding.queue()) && !reads(user, binding.topic()));
         return leaks
                 ? Optional.of(binding.queue()
-                        + " has a reader who may not read its topic, so a sender or a client of release 4 or older"
+                        + " has a reader who may not read its topic, so a sender"
                         + " cannot bind it; to allow that reader, run: corduroy subscription create "
                         + quoted(binding.topic()) + " " + quoted(binding.queue()) + " --shared --client-id "
                         + VirtualQueue.CLIENT_ID)
@@ -38,16 +36,6 @@ public final class BindingRules {
     /** For a shell, because any requester can choose the name. */
     private static String quoted(DestinationName destination) {
         return "'" + destination.name().replace("'", "'\\''") + "'";
-    }
-
-    /** An older client binds alike to consume and to send. This one cannot send there, and is no reader of every consumer queue. */
-    private static boolean onlyReads(Permissions binder, VirtualQueue binding) {
-        String name = binding.queue().name();
-        String ofAnyConsumer = VirtualQueue.QUEUE_PREFIX
-                + '\uFFFF'
-                + name.substring(name.indexOf('.', VirtualQueue.QUEUE_PREFIX.length()));
-        return !binder.has(Right.SEND, binding.queue())
-                && !binder.has(Right.CONSUME, new DestinationName(DestinationName.Kind.QUEUE, ofAnyConsumer));
     }
 
     /** A user's groups are known only at login. A role counts through those to whom it is assigned. */

@@ -9,7 +9,6 @@ import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.ErrorCode;
-import io.corduroy.protocol.PartialMoves;
 import io.corduroy.protocol.frame.RowPages;
 import io.corduroy.protocol.routing.NamePattern;
 import io.corduroy.selector.Selector;
@@ -17,7 +16,6 @@ import io.corduroy.selector.SelectorException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -46,15 +44,8 @@ record AdminCall(
     }
 
     void respond(List<Map<String, String>> rows) {
-        Optional<String> partial = PartialMoves.failureFor(link.protocolVersion(), rows);
-        if (partial.isPresent()) {
-            fail(PartialMoves.CODE, partial.get());
-            return;
-        }
         RowPages.Table table = pages.newTable();
-        PartialMoves.rowsFor(link.protocolVersion(), verb(), rows).stream()
-                .filter(this::isVisible)
-                .forEach(table::add);
+        rows.stream().filter(this::isVisible).forEach(table::add);
         respond(table);
     }
 

@@ -31,7 +31,6 @@ import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.InvalidArgumentException;
 import io.corduroy.protocol.SettingTable;
 import io.corduroy.protocol.ShareLayout;
-import io.corduroy.protocol.WireFeature;
 import io.corduroy.protocol.routing.TopicPattern;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -95,12 +94,12 @@ final class DestinationVerbs {
         if (TopicPattern.isWildcardTopic(name)) {
             throw Refused.invalid(WildcardTopics.RESERVED);
         }
-        Map<String, String> settings = new LinkedHashMap<>(
-                layouts.forCreation(name, call.request().settings(), call.link().protocolVersion()));
+        Map<String, String> settings =
+                new LinkedHashMap<>(layouts.forCreation(name, call.request().settings()));
         // A configured value is for automatic creation, and so is one that a later rule brings.
         settings.putIfAbsent(DestinationSetting.DELETE_AFTER_IDLE.key(), "never");
         requireValid(name, journal.settings.typeOf(name, settings), settings, journal.configured(name));
-        return TopicGathering.settingsFor(name, forLevel(settings), call.link().protocolVersion(), state, journal);
+        return TopicGathering.settingsFor(name, forLevel(settings), state, journal);
     }
 
     private void requireValid(
@@ -294,15 +293,6 @@ final class DestinationVerbs {
             if (needed.isPresent()) {
                 throw new Refused(ErrorCode.IN_USE, destination.name() + " has " + needed.get());
             }
-            // A version 1 client deletes the other queue partitions only before the home, and level 1 looks for no
-            // stray ones.
-            if (!Feature.LAYOUTS.isAt(journal.level())
-                    && !WireFeature.LAYOUTS.isIn(call.link().protocolVersion())
-                    && fence.isDeletionCancelled(call.link().instance(), destination)) {
-                throw new Refused(
-                        ErrorCode.IN_USE,
-                        destination.name() + " has been used during the deletion; stop its producers and try again");
-            }
             journal.append(journal.write.destinationDeleted(destination.id()));
             journal.whenApplied(announcement(destination));
             journal.doneWhenApplied(call.link(), call.requestId());
@@ -310,11 +300,6 @@ final class DestinationVerbs {
             throw new Refused(
                     ErrorCode.IN_USE,
                     destination.name() + " has records that may be unread; add --force to delete it anyway");
-        } else if (layouts.couldStrandSends(destination, call.link().instance())) {
-            throw new Refused(
-                    ErrorCode.IN_USE,
-                    destination.name()
-                            + " is partitioned and connected clients may still send to it; stop them, or run \"corduroy cluster upgrade\" first");
         } else {
             deletions.delete(destination, announcement(destination), call.link(), call.requestId());
         }
@@ -364,10 +349,6 @@ final class DestinationVerbs {
         found = found == null || call.address().ownTemporary() ? state.destination(temporary) : found;
         if (found == null || (isAddressed(call, argument) && !call.address().matches(found))) {
             throw new Refused(ErrorCode.DESTINATION_UNKNOWN, lasting + " does not exist");
-        }
-        Optional<String> tooOld = Placement.versionProblem(found, call.link().protocolVersion());
-        if (tooOld.isPresent()) {
-            throw Refused.invalid(tooOld.get());
         }
         if (!call.verb().isReadOnly()) {
             found.setIdleCandidate(false);

@@ -9,9 +9,7 @@ import io.corduroy.broker.record.IdleSettings;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.ShareLayout;
-import io.corduroy.protocol.WireFeature;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
 import java.util.ArrayDeque;
@@ -91,7 +89,7 @@ public final class IdleDestinations {
     private boolean returnsInPlace(DestinationName name) {
         return IdleSettings.isDeletable(name, journal.configured(name))
                 && (context.partition() == ShareLayout.GATHERING_PARTITION
-                        || TopicGathering.settingsFor(name, Map.of(), ProtocolVersion.NEWEST, state, journal)
+                        || TopicGathering.settingsFor(name, Map.of(), state, journal)
                                 .isEmpty());
     }
 
@@ -116,7 +114,7 @@ public final class IdleDestinations {
             if (client.client == null || client.detaching) {
                 continue;
             }
-            if (client.attached && WireFeature.IDLE_DELETION.isIn(client.link.protocolVersion())) {
+            if (client.attached) {
                 unasked.add(client);
             } else {
                 keptIds |= client.knownIds;

@@ -47,8 +47,7 @@ final class IdleSubscriptions {
     private boolean isDue(Subscription subscription) {
         return subscription.isDurable()
                 && !subscription.isDeleted()
-                && !subscription.isRelay()
-                && subscription.boundQueue() == null
+                && !subscription.feedsQueue()
                 && rules.idleMs(subscription) >= limitMs(subscription)
                 && context.state().uses().nowMs() >= subscription.keptUntilMs();
     }

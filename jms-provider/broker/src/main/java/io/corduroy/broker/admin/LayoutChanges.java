@@ -10,15 +10,12 @@ import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminVerb;
-import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.InvalidArgumentException;
-import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.ShareLayout;
 import io.corduroy.protocol.Spread;
-import io.corduroy.protocol.WireFeature;
 import io.corduroy.protocol.frame.Row;
 import io.corduroy.protocol.routing.TopicPattern;
 import java.util.ArrayList;
@@ -56,8 +53,7 @@ final class LayoutChanges {
     }
 
     /** The settings of a new destination, with a layout if the count needs one. */
-    Map<String, String> forCreation(DestinationName name, Map<String, String> given, int protocolVersion)
-            throws InvalidArgumentException {
+    Map<String, String> forCreation(DestinationName name, Map<String, String> given) throws InvalidArgumentException {
         if (!placement.isHere(name)) {
             throw new InvalidArgumentException(name + " must be created on partition " + placement.partitionOf(name));
         }
@@ -76,14 +72,7 @@ final class LayoutChanges {
             }
             settings.put(PARTITIONS, String.valueOf(count));
         }
-        // A version 1 client could not use such a queue, so it gets one queue partition per log partition.
-        boolean exceeds = count > shell.hashModulus() && WireFeature.LAYOUTS.isIn(protocolVersion);
-        if (!Feature.LAYOUTS.isAt(journal.level())
-                && (exceeds || !ShareLayout.textIn(given).isEmpty())) {
-            throw new InvalidArgumentException(
-                    Feature.LAYOUTS.required(exceeds ? "a partition count above " + shell.hashModulus() : "a layout"));
-        }
-        if (exceeds && ShareLayout.textIn(given).isEmpty()) {
+        if (count > shell.hashModulus() && ShareLayout.textIn(given).isEmpty()) {
             String configured = journal.configured(name).layout();
             settings.put(LAYOUT, configured.isEmpty() ? ShareLayout.EVEN : configured);
         }
@@ -99,7 +88,7 @@ final class LayoutChanges {
         Map<String, String> settings = queue.settings().toMap();
         settings.remove(LAYOUT);
         settings.putAll(changes);
-        settings = journal.withLayout(queue.name(), forCreation(queue.name(), settings, ProtocolVersion.V2));
+        settings = journal.withLayout(queue.name(), forCreation(queue.name(), settings));
         String layout = ShareLayout.textIn(settings);
         if (!layout.isEmpty()
                 && !ShareLayout.startsOn(layout, placement.partitionOf(queue.name()))
@@ -111,18 +100,6 @@ final class LayoutChanges {
         return settings;
     }
 
-    /**
-     * At level 1 an older release may lead a queue partition without asking its home, so a client that knew a deleted
-     * queue could create a partition that no consumer reads.
-     */
-    boolean couldStrandSends(Destination queue, ClientInstanceId deleter) {
-        return !Feature.LAYOUTS.isAt(journal.level())
-                && placement.isHome(queue.name())
-                && placement.layoutOf(queue.name(), queue.settings()).size() > 1
-                && clients.external().stream()
-                        .anyMatch(each -> !each.instance.equals(deleter) && each.mayKnowLayout(queue.id()));
-    }
-
     private void requireCount(DestinationName name, int count) throws InvalidArgumentException {
         if (count > Spread.MOST && name.kind().isQueue()) {
             throw new InvalidArgumentException(
@@ -130,16 +107,6 @@ final class LayoutChanges {
         }
         if (count > Spread.MOST && !Feature.WIDE_STREAMS.isAt(journal.level())) {
             throw new InvalidArgumentException(Feature.WIDE_STREAMS.required("a partition count above " + Spread.MOST));
-        }
-    }
-
-    /** Such a client would keep the former layout, and place keys by it. */
-    private void requireNoOlderClient(Destination stream) throws InvalidArgumentException {
-        if (clients.external().stream()
-                .anyMatch(each -> !WireFeature.WIDE_STREAMS.isIn(each.link.protocolVersion())
-                        && each.mayKnowLayout(stream.id()))) {
-            throw new InvalidArgumentException(stream.name() + " is used by a client that cannot address more than "
-                    + Spread.MOST + " partitions; upgrade or close it, then repeat the command");
         }
     }
 
@@ -164,9 +131,6 @@ final class LayoutChanges {
                     + "; its layout can only be extended");
         }
         requireCount(stream.name(), partitions.size());
-        if (partitions.size() > Spread.MOST && before.size() <= Spread.MOST) {
-            requireNoOlderClient(stream);
-        }
         if (!widening.add(stream.id())) {
             throw new Refused(ErrorCode.IN_USE, stream.name() + " is being altered by another request; try again");
         }

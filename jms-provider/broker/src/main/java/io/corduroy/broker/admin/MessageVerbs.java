@@ -20,7 +20,6 @@ import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.Origin;
-import io.corduroy.protocol.WireFeature;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -76,7 +75,6 @@ final class MessageVerbs {
         if (call.verb() != AdminVerb.MESSAGE_PURGE
                 || call.request().flag(AdminArgument.AVAILABLE_ONLY)
                 || call.request().count(AdminArgument.LIMIT).isPresent()
-                || !WireFeature.DELAYED_PURGES.isIn(call.link().protocolVersion())
                 || !Feature.DELAYED_CHANGES.isAt(journal.level())) {
             return Optional.empty();
         }

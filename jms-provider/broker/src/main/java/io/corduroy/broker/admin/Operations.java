@@ -107,7 +107,7 @@ public final class Operations {
             case STATUS -> coordinator.status(id, link, requestId);
             case COMMIT -> steps.commit(key, link, requestId);
             case RELEASE -> steps.release(key, link, requestId);
-            case RELAY_START, RELAY_STOP -> throw new IllegalStateException("the relay responds to " + call.get());
+            case RELAY_DRAINED -> throw new IllegalStateException("RelayMigration responds to " + call.get());
         }
     }
 

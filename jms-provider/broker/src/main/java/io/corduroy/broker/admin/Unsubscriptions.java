@@ -2,7 +2,6 @@ package io.corduroy.broker.admin;
 
 import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.attachment.Refused;
-import io.corduroy.broker.destination.Placement;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.port.Effects;
 import io.corduroy.broker.port.Forwarder;
@@ -111,8 +110,6 @@ final class Unsubscriptions {
                 && !client.instance.isInternal()
                 && Feature.ATOMIC_OPERATIONS.isAt(journal.level())
                 && shell.forwarder().isPresent()
-                && Placement.versionProblem(topic, client.link.protocolVersion())
-                        .isEmpty()
                 && (hasShares || StepVerbs.isDeep(subscription));
     }
 

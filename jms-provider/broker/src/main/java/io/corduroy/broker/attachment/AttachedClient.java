@@ -9,12 +9,10 @@ import io.corduroy.broker.state.NumberMap;
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.LogPoint;
-import io.corduroy.protocol.WireFeature;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.FrameVersions;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.message.DuplicateDetection;
-import io.corduroy.protocol.message.EncodedMessage;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -86,8 +84,6 @@ public final class AttachedClient {
     public boolean wasDropped;
     /** It was attached to this partition before. */
     public boolean reattached;
-    /** Until Resumed: it was attached to a log that this one has replaced, and its protocol version does not notice that. */
-    public boolean hasStaleSequences;
 
     /** The end of the grace period while disconnected. */
     public long graceEndMs;
@@ -145,12 +141,11 @@ public final class AttachedClient {
         openedLayouts |= 1L << destinationId;
     }
 
-    /** Whether it may have cached a queue's partition count. What it opened under an earlier leader is unknown. */
-    public boolean mayKnowLayout(int destinationId) {
-        return mayKnowAnyLayout(1L << destinationId);
-    }
-
-    /** The same for several destinations, given as one bit per ID modulo 64. */
+    /**
+     * Whether it may have cached the layout of a movable topic. What it opened under an earlier leader is unknown.
+     *
+     * @param bits one bit per ID modulo 64
+     */
     public boolean mayKnowAnyLayout(long bits) {
         return !detaching && (reattached || !attached || (openedLayouts & bits) != 0);
     }
@@ -187,7 +182,6 @@ public final class AttachedClient {
             this.partition = partition;
         }
 
-        @Override
         public int protocolVersion() {
             return protocolVersion;
         }
@@ -219,7 +213,7 @@ public final class AttachedClient {
             if (reached != null && namesPartOfLog(frame)) {
                 report(reached.get());
             }
-            shell.send(instance, FrameVersions.fit(stripOpaque(frame), protocolVersion));
+            shell.send(instance, FrameVersions.fit(frame, protocolVersion));
         }
 
         /** From now on, tells the client how far the log has got before it learns of sequences or destination IDs. */
@@ -239,13 +233,6 @@ public final class AttachedClient {
                 reported = point;
                 shell.send(instance, new ServerFrame.LogReached(partition, point));
             }
-        }
-
-        /** A client of protocol version 1 rejects a message with a field that it does not know. */
-        private ServerFrame stripOpaque(ServerFrame frame) {
-            return !WireFeature.OPAQUE_FIELDS.isIn(protocolVersion) && frame instanceof ServerFrame.Deliver delivery
-                    ? delivery.with(delivery.origin(), EncodedMessage.withoutOpaque(delivery.message()))
-                    : frame;
         }
 
         @Override

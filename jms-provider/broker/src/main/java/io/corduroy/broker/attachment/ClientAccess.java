@@ -8,7 +8,6 @@ import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.WireFeature;
 import java.util.Arrays;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -54,19 +53,15 @@ public final class ClientAccess {
 
     /** Whether this connection may give a temporary destination a name: never one with another connection's ID. */
     public boolean mayName(DestinationName name) {
-        return hasOwnPrefix(name) || (choosesNames() && !ClientInstanceId.isPrefixOf(name.name()));
+        return hasOwnPrefix(name) || (!client.instance.isInternal() && !ClientInstanceId.isPrefixOf(name.name()));
     }
 
-    /** Whether a destination is another connection's temporary one. Older clients check that themselves. */
+    /** Whether a destination is another connection's temporary one. */
     public boolean isOthersTemporary(Destination destination) {
         return destination.name().kind().isTemporary()
-                && choosesNames()
+                && !client.instance.isInternal()
                 && !owns(destination)
                 && !hasOwnPrefix(destination.name());
-    }
-
-    private boolean choosesNames() {
-        return WireFeature.CHOSEN_TEMPORARIES.isIn(client.link.protocolVersion()) && !client.instance.isInternal();
     }
 
     private boolean hasOwnPrefix(DestinationName name) {

@@ -7,12 +7,12 @@ import io.corduroy.broker.connection.AttachedClients;
 import io.corduroy.broker.consume.Deliveries;
 import io.corduroy.broker.consume.Subscriptions;
 import io.corduroy.broker.delivery.Consumer;
+import io.corduroy.broker.destination.RelayMigration;
 import io.corduroy.broker.destination.TopicMoves;
 import io.corduroy.broker.group.GroupCoordinator;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.journal.PartitionContext;
 import io.corduroy.broker.kafka.KafkaTransactions;
-import io.corduroy.broker.relay.Relay;
 import io.corduroy.broker.send.Sends;
 import io.corduroy.broker.state.Subscription;
 import io.corduroy.broker.stream.StreamReads;
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Routes each client command to its handler. */
 public final class CommandRouter implements ClientFrame.CommandHandler {
-    /** Commands that may follow an Attach before its response; released clients send none. */
+    /** Commands that may follow an Attach before its response. */
     private static final int MAX_DEFERRED = 8;
 
     private final int partition;
@@ -50,7 +50,7 @@ public final class CommandRouter implements ClientFrame.CommandHandler {
     private final FrameRules rules;
     private final TopicMoves moves;
     private final IdleDestinations idle;
-    private final Relay relay;
+    private final RelayMigration relays;
     private final StepWaits waits;
     private @Nullable AttachedClient current;
 
@@ -67,6 +67,7 @@ public final class CommandRouter implements ClientFrame.CommandHandler {
             Deliveries deliveries,
             Administration administration,
             DestinationOpener opener,
+            RelayMigration relays,
             IdleDestinations idle,
             FrameRules rules) {
         this.idle = idle;
@@ -85,9 +86,9 @@ public final class CommandRouter implements ClientFrame.CommandHandler {
         this.administration = administration;
         this.opener = opener;
         this.moves = opener.moves();
-        this.relay = opener.relay();
+        this.relays = relays;
         this.rules = rules;
-        this.waits = new StepWaits(context.state(), journal, administration.operations(), moves, relay, idle);
+        this.waits = new StepWaits(context.state(), journal, administration.operations(), moves, idle);
     }
 
     public void route(AttachedClient client, ClientFrame.Command command) {
@@ -127,10 +128,6 @@ public final class CommandRouter implements ClientFrame.CommandHandler {
     private void execute(AttachedClient client, ClientFrame.Command command) {
         client.work.finish(); // work remains only if this command waited for an attachment or an operation
         if (command instanceof ClientFrame.OpenConsumer open && !open.held().isEmpty()) {
-            if (client.hasStaleSequences) {
-                clients.refuseStaleClaim(client);
-                return;
-            }
             client.refusedClaims++; // until Deliveries accepts them
         }
         Optional<String> denial = rules.denial(client, command);
@@ -139,7 +136,7 @@ public final class CommandRouter implements ClientFrame.CommandHandler {
             refuse(client, command, ErrorCode.NOT_AUTHORIZED, denial.get());
             return;
         }
-        if (relay.handle(client.link, command)) {
+        if (relays.handle(client.link, command)) {
             return;
         }
         if (idle.delays(command)) { // too much is waiting for its client's later commands to wait as well

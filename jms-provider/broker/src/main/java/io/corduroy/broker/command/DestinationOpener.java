@@ -10,7 +10,6 @@ import io.corduroy.broker.destination.TopicMoves;
 import io.corduroy.broker.destination.WildcardTopics;
 import io.corduroy.broker.journal.PartitionContext;
 import io.corduroy.broker.record.IdleSettings;
-import io.corduroy.broker.relay.Relay;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSettings;
@@ -23,12 +22,7 @@ import java.util.Map;
 
 /** Opens a destination for a client, and creates it if that is allowed. */
 public record DestinationOpener(
-        PartitionContext context,
-        Placement placement,
-        LayoutFence fence,
-        WildcardTopics wildcards,
-        TopicMoves moves,
-        Relay relay) {
+        PartitionContext context, Placement placement, LayoutFence fence, WildcardTopics wildcards, TopicMoves moves) {
     void onOpen(AttachedClient client, ClientFrame.OpenDestination command) {
         DestinationName name = command.destination();
         if (name.name().isEmpty() || name.name().length() > DestinationName.MAX_NAME_LENGTH) {
@@ -91,9 +85,7 @@ public record DestinationOpener(
             return;
         }
         Runnable retry = () -> respond(client, link, command);
-        if (refusesTaken(client, link, command, destination)
-                || moves.holdsOpen(client, link, destination, retry)
-                || relay.holdsOpen(link, command.requestId(), destination, retry)) {
+        if (refusesTaken(client, link, command, destination) || moves.holdsOpen(client, link, destination, retry)) {
             return;
         }
         if (!link.isInternal()) {
@@ -103,20 +95,14 @@ public record DestinationOpener(
         if (IdleSettings.isDeletable(name, destination.settings())) {
             client.knownIds |= 1L << destination.id();
         }
-        if (destination.settings().partitions() > 1
-                || context.state().movableTopics().contains(destination)) {
+        if (context.state().movableTopics().contains(destination)) {
             client.onLayoutRead(destination.id());
         }
-        Placement.messagingProblem(destination, link.protocolVersion())
-                .ifPresentOrElse(
-                        problem -> link.failed(command.requestId(), ErrorCode.INVALID_ARGUMENT, problem),
-                        () -> link.send(new ServerFrame.DestinationOpened(
-                                context.partition(),
-                                command.requestId(),
-                                destination.id(),
-                                placement.isHome(name) && !Placement.isRelayedFor(destination, link.protocolVersion())
-                                        ? destination.settingsForClients()
-                                        : Map.of())));
+        link.send(new ServerFrame.DestinationOpened(
+                context.partition(),
+                command.requestId(),
+                destination.id(),
+                placement.isHome(name) ? destination.settingsForClients() : Map.of()));
     }
 
     private static boolean refusesTaken(
@@ -149,8 +135,7 @@ public record DestinationOpener(
                     .createDestination(
                             name,
                             temporary ? client.client().number() : 0,
-                            TopicGathering.settingsFor(
-                                    name, Map.of(), client.link.protocolVersion(), context.state(), context.journal()));
+                            TopicGathering.settingsFor(name, Map.of(), context.state(), context.journal()));
         }
     }
 }

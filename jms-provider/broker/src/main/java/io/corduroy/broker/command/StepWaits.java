@@ -6,7 +6,6 @@ import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.destination.TopicMoves;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.record.PreparedStep;
-import io.corduroy.broker.relay.Relay;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.protocol.DestinationName;
@@ -24,7 +23,7 @@ import java.util.function.Predicate;
 /**
  * Holds the commands that a prepared step of an operation would reject, and their client's later commands, until the
  * step's outcome, usually for milliseconds. At the time or memory limit they are executed and rejected. Commands
- * that {@link TopicMoves#delays}, {@link IdleDestinations#delays} or {@link Relay#delays} wait in the same way.
+ * that {@link TopicMoves#delays} or {@link IdleDestinations#delays} wait in the same way.
  */
 final class StepWaits {
     private static final int MAX_WAIT_MS = 15_000;
@@ -35,7 +34,6 @@ final class StepWaits {
     private final Journal journal;
     private final Operations operations;
     private final TopicMoves moves;
-    private final Relay relay;
     private final IdleDestinations idle;
     private final Map<AttachedClient.LinkSide, Waiting> waiting = new LinkedHashMap<>();
     private long bytes;
@@ -43,15 +41,8 @@ final class StepWaits {
 
     private record Waiting(AttachedClient client, ArrayDeque<Command> commands) {}
 
-    StepWaits(
-            PartitionState state,
-            Journal journal,
-            Operations operations,
-            TopicMoves moves,
-            Relay relay,
-            IdleDestinations idle) {
+    StepWaits(PartitionState state, Journal journal, Operations operations, TopicMoves moves, IdleDestinations idle) {
         this.idle = idle;
-        this.relay = relay;
         this.moves = moves;
         this.state = state;
         this.journal = journal;
@@ -63,8 +54,7 @@ final class StepWaits {
         if (waiting.isEmpty()
                 && state.operations().prepared().isEmpty()
                 && !moves.delays(command)
-                && !idle.delays(command)
-                && !relay.delays(client, command)) {
+                && !idle.delays(command)) {
             return false;
         }
         if (!waiting.containsKey(client.link) && waitEndMs(client, command) <= journal.nowMs()) {
@@ -112,7 +102,7 @@ final class StepWaits {
     }
 
     private long waitEndMs(AttachedClient client, Command command) {
-        if (moves.delays(command) || idle.delays(command) || relay.delays(client, command)) {
+        if (moves.delays(command) || idle.delays(command)) {
             return Long.MAX_VALUE; // they limit their waits
         }
         return client.instance.isInternal() ? 0 : waitEndMs(command);

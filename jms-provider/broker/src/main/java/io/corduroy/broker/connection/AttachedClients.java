@@ -18,10 +18,6 @@ import io.corduroy.broker.state.Subscription;
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
-import io.corduroy.protocol.ProtocolVersion;
-import io.corduroy.protocol.ShareLayout;
-import io.corduroy.protocol.Spread;
-import io.corduroy.protocol.WireFeature;
 import io.corduroy.protocol.frame.ClientFrame.Attach;
 import io.corduroy.protocol.frame.ClientFrame.CloseSession;
 import io.corduroy.protocol.frame.ClientFrame.Resumed;
@@ -42,9 +38,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class AttachedClients {
     private static final Logger LOG = LoggerFactory.getLogger(AttachedClients.class);
-
-    private static final String EMPTIED = "the broker has started without its earlier data, so this connection cannot"
-            + " resume: the unacknowledged messages that it holds no longer exist; open a new connection";
 
     /** Closing a session or consumer counts as this many messages of a slice. */
     private static final int CLOSE_COST = 4;
@@ -185,20 +178,12 @@ public final class AttachedClients {
 
     /** Notifies clients that a stream has more partitions. */
     public void announceLayout(Destination home) {
-        ServerFrame frame = new ServerFrame.DestinationOpened(partition, 0, home.id(), home.settingsForClients());
-        boolean wide = ShareLayout.partitionsIn(home.settings().layout()).size() > Spread.MOST;
-        announce(frame, wide ? ProtocolVersion.V3 : ProtocolVersion.V2);
+        announce(new ServerFrame.DestinationOpened(partition, 0, home.id(), home.settingsForClients()));
     }
 
     private void announce(ServerFrame frame) {
-        announce(frame, ProtocolVersion.V2);
-    }
-
-    private void announce(ServerFrame frame, int sinceVersion) {
         for (AttachedClient client : inOrder) {
-            if (client.link.protocolVersion() >= sinceVersion) {
-                client.link.send(frame);
-            }
+            client.link.send(frame);
         }
     }
 
@@ -253,8 +238,7 @@ public final class AttachedClients {
     }
 
     public void onAttach(AttachedClient client, Attach command, Runnable whenAttached) {
-        Optional<ServerFrame.Refused> refusal = OtherHistories.refusal(
-                        state, command.client(), client.link.protocolVersion())
+        Optional<ServerFrame.Refused> refusal = OtherHistories.refusal(state, command.client())
                 .or(() -> command.seen().flatMap(seen -> OtherHistories.refusal(state, journal, seen)));
         if (refusal.isPresent()) {
             LOG.warn(
@@ -287,8 +271,6 @@ public final class AttachedClients {
         client.knownIds = client.reattached ? client.knownIds : 0;
         client.attaching = true;
         client.wasDropped = !known && command.client() != 0;
-        client.hasStaleSequences |=
-                !WireFeature.RESTORES.isIn(client.link.protocolVersion()) && state.isFromAnotherLog(command.client());
         Client promised = durable == null ? appendAttachment(client) : null;
         if (promised != null) {
             promised.promiseUser(client.info.user());
@@ -339,20 +321,9 @@ public final class AttachedClients {
         return state.promises().onAttaching(client.instance, resumable, client.info.clientId(), wanted);
     }
 
-    /** Ends a client that claims deliveries of a replaced log: it would acknowledge new messages that it never received. */
-    public void refuseStaleClaim(AttachedClient client) {
-        LOG.warn(
-                "refused a client with deliveries of an earlier log: partition={} client={}",
-                partition,
-                client.instance);
-        client.link.send(new ServerFrame.Refused(ErrorCode.RESTORED, EMPTIED));
-        detach(client);
-    }
-
     public void onResumed(AttachedClient client, Resumed command) {
         client.resuming = false;
         client.hasResumed = true;
-        client.hasStaleSequences = false;
         NumberMap<Consumer> unclaimed = client.stale;
         client.stale = new NumberMap<>();
         // The remaining messages are known to be unseen only if all claims were accepted.

@@ -4,7 +4,6 @@ import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.LogPoint;
-import io.corduroy.protocol.WireFeature;
 import io.corduroy.protocol.frame.ServerFrame;
 import java.util.Optional;
 
@@ -34,16 +33,13 @@ final class OtherHistories {
         return Optional.of(new ServerFrame.Refused(mayBeDeposed ? ErrorCode.NOT_LEADER : ErrorCode.RESTORED, COPIED));
     }
 
-    static Optional<ServerFrame.Refused> refusal(PartitionState state, long client, int protocolVersion) {
-        boolean isLater = state.isFromLaterRestore(client);
-        if (isLater && !state.mirrors().positions().isEmpty()) { // retriable, so that it finds the other site again
+    static Optional<ServerFrame.Refused> refusal(PartitionState state, long client) {
+        if (state.isFromLaterRestore(client)
+                && !state.mirrors().positions().isEmpty()) { // retriable, so that it finds the other site again
             return Optional.of(new ServerFrame.Refused(ErrorCode.NOT_LEADER, REPLACED));
         } else if (state.isFromBeforeRestore(client)) {
             return Optional.of(new ServerFrame.Refused(ErrorCode.RESTORED, RESTORED));
         }
-        // Newer clients compare histories themselves, and get here only if this log began in an empty directory.
-        return isLater && !WireFeature.HISTORIES.isIn(protocolVersion)
-                ? Optional.of(new ServerFrame.Refused(ErrorCode.RESTORED, REPLACED))
-                : Optional.empty();
+        return Optional.empty(); // a client notices a log that began in an empty directory itself
     }
 }

@@ -26,7 +26,6 @@ import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.LaneRangeSet;
-import io.corduroy.protocol.WireFeature;
 import io.corduroy.protocol.consumer.ConsumerOptions;
 import io.corduroy.protocol.frame.ClientFrame.Acknowledge;
 import io.corduroy.protocol.frame.ClientFrame.FetchPiece;
@@ -328,7 +327,7 @@ public final class Deliveries {
             RangeSlices.ofRequest(client.work, command.ranges(), consumer::nextHeld, slice -> flag(consumer, slice));
         } else if (consumer != null) {
             // Only the first slice responds to a recall: a later recall gets a response of its own.
-            boolean[] endsRecall = {!command.unsolicited() && !isRepeatedByVersion1(client) && consumer.isRecalled()};
+            boolean[] endsRecall = {!command.unsolicited() && consumer.isRecalled()};
             RangeSlices.ofRequest(client.work, command.ranges(), consumer::nextHeld, slice -> {
                 if (command.seen() && command.dead()) {
                     releaseDead(consumer, slice);
@@ -410,12 +409,10 @@ public final class Deliveries {
         }
     }
 
-    private void releaseUnseen(Consumer consumer, List<LaneRange> ranges, boolean respondsToRecall, boolean declined) {
+    private void releaseUnseen(Consumer consumer, List<LaneRange> ranges, boolean endsRecall, boolean declined) {
         List<LaneRange> held = heldOf(consumer, ranges);
         SubscriptionDelivery delivery = consumer.delivery();
-        boolean endsRecall = respondsToRecall;
         if (delivery != null) {
-            endsRecall &= !(respondsToRecall && delivery.repeatRecallIfAmbiguous(consumer, held));
             if (declined) {
                 delivery.onDeclined(consumer, held);
             } else {
@@ -426,14 +423,6 @@ public final class Deliveries {
         if (endsRecall) {
             consumer.onUnseenReturned();
         }
-    }
-
-    /** Protocol version 1 does not mark a repeated release, but sends it before Resumed and responds to recalls after that. */
-    private static boolean isRepeatedByVersion1(AttachedClient client) {
-        return !WireFeature.MARKED_RELEASES.isIn(client.link.protocolVersion())
-                && client.resuming
-                && client.reattached
-                && !client.wasDropped;
     }
 
     /**

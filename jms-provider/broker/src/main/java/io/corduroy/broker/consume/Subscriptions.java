@@ -12,7 +12,6 @@ import io.corduroy.broker.delivery.RedeliveryPolicy;
 import io.corduroy.broker.delivery.SessionName;
 import io.corduroy.broker.delivery.SubscriptionDelivery;
 import io.corduroy.broker.destination.DurableSelectors;
-import io.corduroy.broker.destination.Placement;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.record.Feature;
 import io.corduroy.broker.record.ReplayRecords;
@@ -158,15 +157,9 @@ public final class Subscriptions {
 
     private Destination destinationOf(AttachedClient client, OpenConsumer command) throws Refused {
         Destination destination = state.destination(command.destinationId());
-        if (destination == null
-                || (destination.isOnlyLayoutOn(command.partition())
-                        && !Placement.isRelayedFor(destination, client.link.protocolVersion()))) {
+        if (destination == null || destination.isOnlyLayoutOn(command.partition())) {
             throw new Refused(
                     ErrorCode.DESTINATION_UNKNOWN, "destination " + command.destinationId() + " does not exist");
-        }
-        Optional<String> tooOld = Placement.messagingProblem(destination, client.link.protocolVersion());
-        if (tooOld.isPresent()) {
-            throw Refused.invalid(tooOld.get());
         }
         SubscriptionSpec spec = command.subscription();
         if (state.operations().preparedOn(destination.name()).stream().anyMatch(step -> step.blocksConsumer(spec))) {
@@ -198,11 +191,7 @@ public final class Subscriptions {
         Optional<String> refusal = VirtualQueue.boundBy(spec)
                 .filter(binding -> !client.instance.isInternal()
                         && state.subscriptionsNamed(spec).stream().noneMatch(each -> each.boundQueue() != null))
-                .flatMap(binding -> BindingRules.refusalOfSend(
-                        state.access().policy(),
-                        client.access.permissions(state),
-                        client.link.protocolVersion(),
-                        binding));
+                .flatMap(binding -> BindingRules.refusalOfSend(state.access().policy(), binding));
         if (refusal.isPresent()) {
             throw new Refused(ErrorCode.SUBSCRIPTION_CONFLICT, refusal.get());
         }
@@ -567,20 +556,11 @@ public final class Subscriptions {
         Subscription subscription = named.isEmpty() ? null : named.get(0);
         boolean active =
                 named.stream().anyMatch(each -> deliveries.of(each).consumers().hasOpen());
-        // A version 1 client would delete the subscription on some stream partitions only.
-        Optional<String> tooOld = named.stream()
-                .flatMap(each -> Placement.messagingProblem(each.destination(), client.link.protocolVersion()).stream())
-                .findFirst();
         if (subscription == null || (!subscription.isDurable() && !active)) { // it ends automatically
             client.link.failed(
                     command.requestId(),
                     ErrorCode.SUBSCRIPTION_UNKNOWN,
                     describe(command.subscription()) + " does not exist");
-        } else if (tooOld.isPresent()) {
-            client.link.failed(
-                    command.requestId(),
-                    ErrorCode.SUBSCRIPTION_CONFLICT,
-                    describe(command.subscription()) + " exists, and " + tooOld.get());
         } else if (!command.anyKind()
                 && subscription.spec().kind() != command.subscription().kind()) {
             client.link.failed(

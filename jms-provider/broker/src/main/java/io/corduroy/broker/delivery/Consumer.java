@@ -6,8 +6,6 @@ import io.corduroy.broker.state.SelectorProgress;
 import io.corduroy.broker.waiting.Waiter;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.LaneRangeSet;
-import io.corduroy.protocol.ProtocolVersion;
-import io.corduroy.protocol.WireFeature;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer.Mode;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.selector.Selector;
@@ -98,11 +96,6 @@ public final class Consumer implements Holder {
         /** Whether the client is run by a server. */
         default boolean isInternal() {
             return false;
-        }
-
-        /** The protocol version negotiated for the link. */
-        default int protocolVersion() {
-            return ProtocolVersion.NEWEST;
         }
 
         /** A delivery as the client gets it. Both sides must count the same bytes, so this precedes {@link #send}. */
@@ -317,9 +310,8 @@ public final class Consumer implements Holder {
     public void addCredit(int add) {
         announced = false;
         onActive();
-        boolean countsExactly = WireFeature.WATCHES.isIn(link.protocolVersion());
-        watches = add == 0 && browser == null && countsExactly;
-        if (!countsExactly || !recalls.recalled) { // the client voids what has crossed a recall
+        watches = add == 0 && browser == null;
+        if (!recalls.recalled) { // the client voids what has crossed a recall
             credit = (int) Math.min(Integer.MAX_VALUE, (long) credit + Math.max(0, add));
         }
         signal();
@@ -417,7 +409,6 @@ public final class Consumer implements Holder {
     /** Asks the client to return its unseen messages. Dispatch to it stops until it responds. */
     void recall(int partition, long nowMs) {
         recalls.onRecalled(nowMs);
-        evidence.onRecalled();
         credit = 0;
         watches = false;
         link.send(new ServerFrame.Recall(partition, id));

@@ -2,12 +2,10 @@ package io.corduroy.broker.delivery;
 
 import io.corduroy.broker.state.Subscription;
 import io.corduroy.protocol.LaneRange;
-import io.corduroy.protocol.WireFeature;
 import java.util.List;
 
 /**
  * Which of one consumer's messages its application has seen, should its client crash. {@link Suspects} decides by it.
- * A client of protocol version 1 does not report what it processes; all guesses about such a client are here.
  */
 final class CrashEvidence {
     private static final long NONE = -1;
@@ -21,10 +19,6 @@ final class CrashEvidence {
     long firstRedelivery = NONE;
     /** Whether it has kept a suspect for so long that it may be collecting a batch. */
     boolean collectsBatches;
-    /** Whether the application, and not just its prefetch window, asked for {@link #firstRedelivery}. */
-    private boolean firstWasRequested;
-    /** After a recall, a client grants credit only when its application asks for a message. */
-    private boolean recalledSinceDelivery;
 
     CrashEvidence(Consumer consumer) {
         this.consumer = consumer;
@@ -41,13 +35,7 @@ final class CrashEvidence {
         }
         if (consumer.heldCount() == 0) {
             firstRedelivery = deliveryCount > 1 ? Subscription.key(lane, sequence) : NONE;
-            firstWasRequested = isRequesting();
         }
-        recalledSinceDelivery = false;
-    }
-
-    void onRecalled() {
-        recalledSinceDelivery = true;
     }
 
     void onProcessing(List<LaneRange> ranges) {
@@ -63,21 +51,7 @@ final class CrashEvidence {
 
     /** Whether the application has seen a held message: it was reported, or a later one was settled. */
     boolean wasSeen(int lane, long sequence) {
-        long blamed = isVersion1() && firstWasRequested ? firstRedelivery : processing;
-        return blamed == Subscription.key(lane, sequence)
+        return processing == Subscription.key(lane, sequence)
                 || (sequence >= irregular.of(lane) && consumer.order.hasSettledAfter(lane, sequence));
-    }
-
-    /** Whether a crash could not be attributed to the next message, because the application has not asked for it. */
-    boolean lacksRequest() {
-        return isVersion1() && consumer.heldCount() == 0 && !isRequesting();
-    }
-
-    private boolean isRequesting() {
-        return recalledSinceDelivery || !consumer.isDrained();
-    }
-
-    private boolean isVersion1() {
-        return !WireFeature.PROCESSING_REPORTS.isIn(consumer.link().protocolVersion());
     }
 }

@@ -11,7 +11,6 @@ import io.corduroy.broker.waiting.WaitingLists;
 import io.corduroy.log.RecordBatch;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.Origin;
-import io.corduroy.protocol.WireFeature;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer.Mode;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.selector.Selector;
@@ -49,8 +48,6 @@ final class DispatchStep {
         void onReadStarted();
 
         void onDispatched(Consumer consumer, int lane, long sequence);
-
-        void recall(Consumer consumer);
     }
 
     enum Step {
@@ -72,7 +69,6 @@ final class DispatchStep {
     private final Owner delivery;
     private final Subscription subscription;
     private final Holdings holdings;
-    private final Suspects suspects;
     private final DispatchTimers timers;
 
     private final MessageRecord message;
@@ -103,20 +99,13 @@ final class DispatchStep {
 
     private @Nullable ReadAhead transientAhead;
 
-    DispatchStep(
-            Dispatcher dispatcher,
-            Owner delivery,
-            Holdings holdings,
-            Suspects suspects,
-            DispatchTimers timers,
-            DispatchLists lists) {
+    DispatchStep(Dispatcher dispatcher, Owner delivery, Holdings holdings, DispatchTimers timers, DispatchLists lists) {
         this.dispatcher = dispatcher;
         this.message = dispatcher.message;
         this.view = dispatcher.view;
         this.delivery = delivery;
         this.subscription = delivery.subscription();
         this.holdings = holdings;
-        this.suspects = suspects;
         this.timers = timers;
         this.lists = lists;
         this.marks = new DispatchMarks(dispatcher.port, subscription);
@@ -426,9 +415,7 @@ final class DispatchStep {
         Consumer keeper = timers.keeperOf(lane, sequence);
         Consumer reserver = keeper == consumer ? null : keeper;
         // A group that has a consumer stays with it, whatever is reserved.
-        if (keeper == null
-                && timers.isLateFor(consumer, lane, sequence, group != Groups.NONE)
-                && holdings.isFree(group)) {
+        if (keeper == null && timers.isLateFor(consumer, lane, sequence) && holdings.isFree(group)) {
             if (group == Groups.NONE && reservedRuns != null && reservedRuns.contains(lane, sequence)) {
                 if (!passesRuns(consumer) || !reservedRuns.pass(consumer, lane, sequence)) {
                     consumer.skipped(lane, sequence);
@@ -462,10 +449,6 @@ final class DispatchStep {
                 return Step.HELD_UP; // an only consumer sees all groups in send order
             }
             return pass(consumer, progress, lane, group, false);
-        }
-        if (suspects.needsRequest(consumer, lane, sequence)) {
-            delivery.recall(consumer);
-            return Step.HELD_UP;
         }
         return timers.mustSettleFirst(consumer, lane, sequence) ? Step.HELD_UP : null;
     }
@@ -560,8 +543,6 @@ final class DispatchStep {
                 message.message(),
                 sentLane == lane % LaneRange.FIRST_PERSISTENT_FOR_NOBODY ? ServerFrame.Deliver.SAME_LANE : sentLane,
                 destination.settings().stream(),
-                presumed
-                        && consumer.redelivery().isOfGateway()
-                        && WireFeature.PRESUMED_DELIVERIES.isIn(consumer.link().protocolVersion()));
+                presumed && consumer.redelivery().isOfGateway());
     }
 }

@@ -1,9 +1,7 @@
 package io.corduroy.broker.delivery;
 
-import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.state.Subscription;
 import io.corduroy.broker.tuning.Threshold;
-import io.corduroy.protocol.WireFeature;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer.Mode;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -43,17 +41,15 @@ final class DispatchTimers {
     }
 
     /** Whether a message would be out of order for a consumer, which then leaves it to one that has reserved it. */
-    boolean isLateFor(Consumer consumer, int lane, long sequence, boolean grouped) {
+    boolean isLateFor(Consumer consumer, int lane, long sequence) {
         boolean late = consumer.order.isLate(lane, sequence) && !consumer.order.reserves(lane, sequence);
-        return (late || mayBeLateInVersion1(consumer, lane, sequence, grouped)) && consumer.mode() != Mode.EXCLUSIVE;
+        return late && consumer.mode() != Mode.EXCLUSIVE;
     }
 
     /** Searches all consumers for the one that a {@linkplain #isLateFor late} message is reserved for; null if there is none. */
     @Nullable
     Consumer reservedFor(Consumer consumer, int lane, long sequence, boolean grouped, Predicate<Consumer> selects) {
-        Consumer other = consumers.firstCurrent(each -> each.order.reserves(lane, sequence)
-                && !mayBeLateInVersion1(each, lane, sequence, grouped)
-                && selects.test(each));
+        Consumer other = consumers.firstCurrent(each -> each.order.reserves(lane, sequence) && selects.test(each));
         if (other == null && !grouped && hasRolledBack(consumer, lane, sequence)) {
             other = consumers.firstCurrent(each -> each.order.mayHaveHad(lane, sequence)
                     && !hasRolledBack(each, lane, sequence)
@@ -76,15 +72,6 @@ final class DispatchTimers {
 
     private boolean hasRolledBack(Consumer consumer, int lane, long sequence) {
         return subscription.releaser(lane, sequence) == consumer.sessionName().fingerprint();
-    }
-
-    /** Protocol version 1 does not tell a new leader how far a consumer has gone on after its rollback. */
-    private boolean mayBeLateInVersion1(Consumer consumer, int lane, long sequence, boolean grouped) {
-        if (grouped || WireFeature.MARKED_RELEASES.isIn(consumer.link().protocolVersion())) {
-            return false;
-        }
-        LaneProgress progress = subscription.lane(lane);
-        return progress != null && sequence < progress.redeliveredBelow() && hasRolledBack(consumer, lane, sequence);
     }
 
     boolean mustSettleFirst(Consumer consumer, int lane, long sequence) {

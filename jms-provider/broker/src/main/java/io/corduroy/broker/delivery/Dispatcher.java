@@ -224,16 +224,6 @@ public final class Dispatcher {
         reads.await(waiter, lane, position, endPosition, start);
     }
 
-    /**
-     * The same for a read of one batch.
-     *
-     * @deprecated say where the read ends, so that other readers can wait for it
-     */
-    @Deprecated
-    public void awaitRead(ReadWaiter waiter, int lane, long position, Runnable start) {
-        awaitRead(waiter, lane, position, position + 1, start);
-    }
-
     /** Whether a pending read loads a batch. */
     public boolean isLoading(int lane, long position) {
         return reads.isLoading(lane, position);
@@ -247,25 +237,6 @@ public final class Dispatcher {
     /** Notifies the waiters of a completed or failed read. */
     public void onRead(boolean transientLog, long position) {
         reads.onRead(transientLog, position);
-    }
-
-    /**
-     * Has no effect.
-     *
-     * @deprecated each subscription waits separately; use {@link SubscriptionDelivery#awaitClients}
-     */
-    @Deprecated
-    public void withhold(boolean newWithholding) {}
-
-    /**
-     * Always false.
-     *
-     * @deprecated each subscription waits separately; use {@link #isWithholding(Subscription)}
-     */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public boolean isWithholding() {
-        return false;
     }
 
     /** Whether a subscription waits for clients of the previous epoch, which may hold its messages. */

@@ -4,7 +4,6 @@ import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.LaneRangeSet;
-import io.corduroy.protocol.WireFeature;
 import java.util.BitSet;
 import java.util.List;
 
@@ -28,7 +27,7 @@ final class ReservedRuns {
                 new LaneRange(lane, first, first + progress.lane().tuning().get(Threshold.RESERVED_PER_STEP) - 1);
         BitSet reserved = new BitSet();
         for (Consumer each : consumers) {
-            if (each.isCurrent() && WireFeature.MARKED_RELEASES.isIn(each.link().protocolVersion())) {
+            if (each.isCurrent()) {
 
                 each.order.forEachReserved(
                         slice,

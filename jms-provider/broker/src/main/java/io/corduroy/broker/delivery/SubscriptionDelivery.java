@@ -4,7 +4,6 @@ import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.state.Subscription;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.LaneRange;
-import io.corduroy.protocol.WireFeature;
 import io.corduroy.protocol.frame.ServerFrame;
 import java.util.List;
 import java.util.function.Predicate;
@@ -42,7 +41,7 @@ public final class SubscriptionDelivery
         this.timers = new DispatchTimers(dispatcher, this, holdings, suspects);
         this.redeliveries = new Redeliveries(this, holdings, dispatcher.tuning());
         this.lists = new DispatchLists(dispatcher, this, holdings);
-        this.steps = new DispatchStep(dispatcher, this, holdings, suspects, timers, lists);
+        this.steps = new DispatchStep(dispatcher, this, holdings, timers, lists);
         this.turn = new DispatchTurn(dispatcher, this, holdings, timers, lists, steps);
     }
 
@@ -267,33 +266,10 @@ public final class SubscriptionDelivery
     }
 
     /** Also on a congested link: the recall must precede the response that lets the application continue. */
-    @Override
-    public void recall(Consumer consumer) {
+    void recall(Consumer consumer) {
         if (!consumer.isClosed() && !consumer.isRecalled() && consumer.link().isOpen()) {
             consumer.recall(dispatcher.port.partition(), dispatcher.port.nowMs());
         }
-    }
-
-    /**
-     * In protocol version 1, the return of an expired message looks like the response to a recall. If the consumer may have
-     * more to return, it is recalled again: either way another response follows, and dispatch waits for that.
-     *
-     * @return whether the recall was repeated
-     */
-    public boolean repeatRecallIfAmbiguous(Consumer consumer, List<LaneRange> unseen) {
-        if (WireFeature.MARKED_RELEASES.isIn(consumer.link().protocolVersion())
-                || consumer.isClosed()
-                || consumer.heldCount() < 2
-                || unseen.size() != 1) {
-            return false;
-        }
-        LaneRange range = unseen.get(0);
-        LaneProgress progress = subscription.lane(range.lane());
-        if (range.count() > 1 || progress == null || progress.lane().expirationOf(range.firstSequence()) == 0) {
-            return false;
-        }
-        consumer.recall(dispatcher.port.partition(), dispatcher.port.nowMs());
-        return true;
     }
 
     /** A consumer's application has seen messages, and leaves them to any consumer. Earlier ones stay late for it. */
@@ -305,17 +281,6 @@ public final class SubscriptionDelivery
     /** A consumer returns messages that its application has not seen; they stay reserved for it. */
     public void onGivenBack(Consumer consumer, List<LaneRange> unseen) {
         consumer.order.onReturnedUnseen(unseen);
-    }
-
-    /**
-     * Reserves unseen messages.
-     *
-     * @deprecated the last argument has no effect; use {@link #onGivenBack(Consumer, List)}
-     */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public void onGivenBack(Consumer consumer, List<LaneRange> unseen, boolean all) {
-        onGivenBack(consumer, unseen);
     }
 
     /**
@@ -354,18 +319,6 @@ public final class SubscriptionDelivery
                 redeliveries.onBack(ranges, session.fingerprint(), releaser, returnedThem);
             }
         };
-    }
-
-    /**
-     * A release is applied.
-     *
-     * @deprecated does not know a session whose consumers are closed; use {@link #onceReleased}
-     */
-    @Deprecated
-    public void onReleased(List<LaneRange> ranges, Predicate<Consumer> returnedThem) {
-        if (!subscription.isDeleted()) {
-            redeliveries.onBack(ranges, fingerprintOf(returnedThem), null, returnedThem);
-        }
     }
 
     /** The {@link SessionName#fingerprint} of the first consumer that is selected, or else of the session. */

@@ -44,11 +44,6 @@ final class Suspects {
         return consumer.evidence.collectsBatches ? 0 : untilMs;
     }
 
-    /** Protocol version 1 does not report what is processed, so a suspect waits until the application asks for a message. */
-    boolean needsRequest(Consumer consumer, int lane, long sequence) {
-        return isSuspect(lane, sequence) && consumer.evidence.lacksRequest();
-    }
-
     private boolean isSuspect(int lane, long sequence) {
         return sequence < abandonedAgain.of(lane) && subscription.releasedCount(lane, sequence) >= LOSSES;
     }

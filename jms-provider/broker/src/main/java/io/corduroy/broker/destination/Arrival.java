@@ -12,13 +12,10 @@ public enum Arrival {
     /** A send, also one of a transaction or an import, from a client that can wait for room. */
     SEND,
 
-    /** A send that needs its response now: from a Kafka producer, the server's own client, or a client of an early release. */
+    /** A send that needs its response now: from a Kafka producer or the server's own client. */
     IMMEDIATE_SEND,
 
-    /** A message from the other entry of a gathered topic. It waits in its outbox, whose backlog stops the publishers. */
-    RELAY,
-
-    /** A dead letter, or a message of a binding or a move, from another log partition. It was admitted there. */
+    /** A dead letter, or a message of a binding, a move or a relay, from another log partition. It was admitted there. */
     FORWARD,
 
     /** An operator's move or retry. */
@@ -34,7 +31,7 @@ public enum Arrival {
 
     AtLimit atLimit(OverflowPolicy policy) {
         return switch (this) {
-            case SEND, IMMEDIATE_SEND, RELAY ->
+            case SEND, IMMEDIATE_SEND ->
                 switch (policy) {
                     case REJECT -> AtLimit.REFUSED;
                     case BLOCK -> AtLimit.WAITS;

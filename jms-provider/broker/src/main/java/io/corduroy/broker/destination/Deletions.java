@@ -18,7 +18,6 @@ import java.util.function.Supplier;
  * until earlier records are applied and fails if anything arrives in between; after it, sends are rejected.
  */
 public final class Deletions {
-    private final Placement placement;
     private final PartitionState state;
     private final Journal journal;
     private final Dispatcher dispatcher;
@@ -31,9 +30,7 @@ public final class Deletions {
         DELETING
     }
 
-    public Deletions(
-            Placement placement, PartitionState state, Journal journal, Dispatcher dispatcher, LayoutFence fence) {
-        this.placement = placement;
+    public Deletions(PartitionState state, Journal journal, Dispatcher dispatcher, LayoutFence fence) {
         this.fence = fence;
         this.state = state;
         this.journal = journal;
@@ -130,10 +127,7 @@ public final class Deletions {
         if (!destination.isQueue() && destination.subscriptionCount() > 0) {
             return Optional.of(destination.subscriptionCount() + " subscriptions");
         }
-        if (destination.relay() != null && !destination.isRelayHome()) {
-            return Optional.of("had subscribers of release 1 in the last seconds; try again");
-        }
-        if (RelayOutbox.backlog(destination, placement, state).count() > 0) {
+        if (destination.relay() != null) {
             return Optional.of("messages that are still being relayed; try again");
         }
         for (Subscription each : destination.subscriptions()) {

@@ -285,7 +285,7 @@ public final class LayoutFence {
     }
 
     /** Whether a queue partition may have been created again since a client began to delete the destination. */
-    public boolean isDeletionCancelled(ClientInstanceId client, Destination destination) {
+    private boolean isDeletionCancelled(ClientInstanceId client, Destination destination) {
         return isHomeOfShares(destination) && !readers.remove(new Reader(client, destination.id()));
     }
 

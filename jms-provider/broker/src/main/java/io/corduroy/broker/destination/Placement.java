@@ -2,13 +2,10 @@ package io.corduroy.broker.destination;
 
 import io.corduroy.broker.port.Effects;
 import io.corduroy.broker.state.Destination;
-import io.corduroy.broker.state.RelayDirection;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSettings;
 import io.corduroy.protocol.ShareLayout;
 import io.corduroy.protocol.Spread;
-import io.corduroy.protocol.WireFeature;
-import java.util.Optional;
 
 /** Which partition a destination is placed on. */
 public final class Placement {
@@ -47,52 +44,17 @@ public final class Placement {
         return ShareLayout.of(settings.layout(), settings.partitions(), partitionOf(name), shell.hashModulus());
     }
 
-    /** Why a client of a protocol version cannot use a destination. */
-    public static Optional<String> versionProblem(Destination destination, int protocolVersion) {
-        if (!WireFeature.WIDE_STREAMS.isIn(protocolVersion) && sharesOf(destination) > Spread.MOST) {
-            return Optional.of(destination.name() + " has more than " + Spread.MOST
-                    + " partitions, which this client cannot address; upgrade the client");
-        }
-        return destination.hasLayout() && !WireFeature.LAYOUTS.isIn(protocolVersion)
-                ? Optional.of(destination.name()
-                        + " has a partition layout that this client cannot address; upgrade the client"
-                        + (RelayDirection.canRelay(destination) ? ", or give the topic the layout \"hashed\"" : ""))
-                : Optional.empty();
-    }
-
-    /** Whether a client publishes and subscribes on this entry despite the {@link #versionProblem}. */
-    public static boolean isRelayedFor(Destination destination, int protocolVersion) {
-        return destination.isRelayHome() && !WireFeature.LAYOUTS.isIn(protocolVersion);
-    }
-
-    /** The {@link #versionProblem} for publishing and subscribing. */
-    public static Optional<String> messagingProblem(Destination destination, int protocolVersion) {
-        return isRelayedFor(destination, protocolVersion)
-                ? Optional.empty()
-                : versionProblem(destination, protocolVersion);
-    }
-
-    private static int sharesOf(Destination destination) {
-        return Math.max(
-                destination.settings().partitions(),
-                ShareLayout.partitionsIn(destination.settings().layout()).size());
-    }
-
     public int partitionOf(DestinationName name) {
         return name.pinnedPartition() == partition ? partition : shell.partitionOf(name);
     }
 
     /** Whether a message was routed by another layout than the destination has. */
-    public boolean isMisrouted(Destination destination, String groupId, int protocolVersion) {
+    public boolean isMisrouted(Destination destination, String groupId) {
         DestinationName name = destination.name();
         int count = destination.settings().partitions();
         boolean byGroup = count > 1 && destination.isQueue() && !groupId.isEmpty();
         if (destination.hasLayout()) {
-            if (isRelayedFor(destination, protocolVersion)) {
-                return false;
-            }
-            return !WireFeature.LAYOUTS.isIn(protocolVersion)
-                    || destination.isOnlyLayoutOn(partition)
+            return destination.isOnlyLayoutOn(partition)
                     || (byGroup && ShareLayout.shareOfKey(name, groupId, count) != name.share());
         }
         return byGroup

@@ -34,7 +34,6 @@ public final class Quotas {
     /** After this long, sends go on while a large backlog's bytes are still being counted. */
     private static final int MAX_COUNTING_WAIT_MS = 5_000;
 
-    private final Placement placement;
     private final PartitionState state;
     private final Journal journal;
     private final BoundQueueDepths depths;
@@ -71,12 +70,7 @@ public final class Quotas {
 
     /** {@code unswept} gives at most how many messages of a subscription its selector has yet to see. */
     public Quotas(
-            Placement placement,
-            PartitionState state,
-            Journal journal,
-            BoundQueueDepths depths,
-            ToLongFunction<Subscription> unswept) {
-        this.placement = placement;
+            PartitionState state, Journal journal, BoundQueueDepths depths, ToLongFunction<Subscription> unswept) {
         this.depths = depths;
         this.state = state;
         this.journal = journal;
@@ -136,7 +130,7 @@ public final class Quotas {
         for (int i = 0; i < wildcards.size() && !isSure(full); i++) {
             full = surer(full, overflow(wildcards.get(i), request));
         }
-        if (isSure(full) || (!isCounted(destination) && destination.relay() == null)) {
+        if (isSure(full) || !isCounted(destination)) {
             return full;
         }
         Load arriving = request.ahead.plus(underWayTo(destination));
@@ -148,11 +142,6 @@ public final class Quotas {
                 Load own = each.isSelective() ? request.ahead.plus(shares.getOrDefault(each, Load.NONE)) : arriving;
                 full = surer(full, overflowOf(each, own, request));
             }
-        }
-        // The two directions of a relay must not wait for each other.
-        if (destination.relay() != null && request.arrival != Arrival.RELAY) {
-            Load relaying = RelayOutbox.backlog(destination, placement, state).plus(arriving);
-            full = surer(full, RelayOutbox.overflow(request.arrival, destination, relaying, request.bytes));
         }
         return full;
     }
@@ -291,8 +280,7 @@ public final class Quotas {
                 .destination()
                 .subscriptionLimits()
                 .of(subscription.spec())
-                .filter(any ->
-                        !subscription.isEnding() && !subscription.isRelay() && subscription.boundQueue() == null);
+                .filter(any -> !subscription.isEnding() && !subscription.feedsQueue());
     }
 
     /** What may wait for dispatch in a subscription before the oldest is dropped; {@link Long#MAX_VALUE} means no limit. */
@@ -302,9 +290,7 @@ public final class Quotas {
                 .map(Limit::maxMessages)
                 .orElse(Long.MAX_VALUE);
         DestinationSettings settings = subscription.destination().settings();
-        if (settings.overflow() != OverflowPolicy.DROP_OLDEST
-                || subscription.isRelay()
-                || subscription.boundQueue() != null) {
+        if (settings.overflow() != OverflowPolicy.DROP_OLDEST || subscription.feedsQueue()) {
             return new Load(most, Long.MAX_VALUE);
         }
         return new Load(

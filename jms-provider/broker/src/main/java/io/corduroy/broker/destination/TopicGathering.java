@@ -5,7 +5,6 @@ import io.corduroy.broker.state.PartitionState;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.ShareLayout;
-import io.corduroy.protocol.WireFeature;
 import io.corduroy.protocol.routing.VirtualQueue;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -24,15 +23,9 @@ public final class TopicGathering {
      * The settings to create a destination with.
      *
      * @param given the creator's settings
-     * @param protocolVersion the creator's. Version 1 needs a relay to use a gathered topic, and may rely on those that version 2
-     *     creates
      */
     public static Map<String, String> settingsFor(
-            DestinationName name,
-            Map<String, String> given,
-            int protocolVersion,
-            PartitionState state,
-            Journal journal) {
+            DestinationName name, Map<String, String> given, PartitionState state, Journal journal) {
         if (given.containsKey(LAYOUT)) {
             return given;
         }
@@ -41,10 +34,7 @@ public final class TopicGathering {
                 || !journal.configured(name).layout().isEmpty()) {
             return settings;
         }
-        if (!WireFeature.GATHERING.isIn(protocolVersion)) {
-            settings.put(LAYOUT, ShareLayout.HASHED);
-        } else if (name.name().startsWith(VirtualQueue.TOPIC_PREFIX)
-                || state.routes().hasPatternFor(name)) {
+        if (name.name().startsWith(VirtualQueue.TOPIC_PREFIX) || state.routes().hasPatternFor(name)) {
             settings.put(LAYOUT, ShareLayout.GATHERED);
         }
         return settings;

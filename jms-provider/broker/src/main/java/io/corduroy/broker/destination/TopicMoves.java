@@ -12,7 +12,6 @@ import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.protocol.ErrorCode;
-import io.corduroy.protocol.WireFeature;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.routing.TopicPattern;
@@ -145,18 +144,12 @@ public final class TopicMoves {
     }
 
     /**
-     * Whether the response to opening a destination has to wait; {@code retry} then runs later. A client of an earlier release
-     * cannot forget its routes on request, so its topic is first fixed here. A client whose attachment is only promised waits
-     * for it, because the next leader would otherwise move the topic without asking that client.
+     * Whether the response to opening a destination has to wait; {@code retry} then runs later. A client whose attachment is only promised
+     * waits for it, because the next leader would otherwise move the topic without asking that client.
      */
     public boolean holdsOpen(AttachedClient client, LinkSide link, Destination destination, Runnable retry) {
         if (!state.movableTopics().contains(destination)) {
             return false;
-        }
-        if (!WireFeature.GATHERING.isIn(link.protocolVersion())) {
-            journal.append(journal.write.topicFixed(destination.id()));
-            journal.whenApplied(retry);
-            return true;
         }
         if (client.client != null && state.promises().contains(client.client)) {
             journal.whenApplied(retry);
@@ -337,11 +330,9 @@ public final class TopicMoves {
         }
     }
 
-    /** A client that is attaching for the first time has no routes. One of an earlier release has none to a movable topic. */
+    /** A client that is attaching for the first time has no routes. */
     private boolean mayHaveRoutes(AttachedClient client) {
-        return (client.client != null || client.reattached)
-                && !(client.connected && !WireFeature.GATHERING.isIn(client.link.protocolVersion()))
-                && client.mayKnowAnyLayout(wantedBits);
+        return (client.client != null || client.reattached) && client.mayKnowAnyLayout(wantedBits);
     }
 
     /** A client that resumes may be about to reopen a subscription, and must be able to open its topics for that. */

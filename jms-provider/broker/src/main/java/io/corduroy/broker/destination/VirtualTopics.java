@@ -21,7 +21,7 @@ import java.util.function.ToLongBiFunction;
 /**
  * Moves the messages of each {@linkplain Subscription#boundQueue binding} to its queue: by reference within the partition, otherwise
  * through an outbox. Messages wait in the binding until the move is committed, so a new leader simply continues. A topic's
- * {@linkplain Destination#relay relay} is emptied into its outbox in the same way.
+ * {@linkplain Destination#relay relay} and the subscriptions on its home are emptied in the same way; see {@link RelayMigration}.
  */
 public final class VirtualTopics {
     private static final int SCAN_MS = 10_000;
@@ -103,7 +103,7 @@ public final class VirtualTopics {
 
     /** Returns how many messages it has moved. */
     private int moveSome(Subscription binding) {
-        DestinationName queue = binding.boundQueue(); // null for a relay
+        DestinationName queue = binding.boundQueue();
         state.countVisits(1);
         RangeBuilder durable = new RangeBuilder();
         RangeBuilder volatiles = new RangeBuilder();
@@ -132,9 +132,10 @@ public final class VirtualTopics {
         }
         if (count > 0) {
             Load moved = new Load(count, bytesBefore - binding.untaken().bytes());
-            DestinationName local = queue == null
+            DestinationName local = binding.isRelay()
                     ? outboxes.openForRelay(binding.destination())
-                    : outboxes.localQueueFor(binding.destination(), queue);
+                    : outboxes.localQueueFor(
+                            binding.destination(), queue == null ? RelayMigration.queueOf(binding) : queue);
             outboxes.move(MoveReason.COMMAND, binding, durable.build(), volatiles.build(), local);
 
             journal.requestFlush();

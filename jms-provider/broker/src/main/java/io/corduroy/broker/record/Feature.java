@@ -42,7 +42,6 @@ public enum Feature {
     OWN_USER_IDS(4, "a sender's own JMSXUserID"),
     PACKED_KAFKA_STATE(4, "compact state of Kafka clients"),
     GATEWAY(4, "a client of the gateway"),
-    RELAY(4, "relaying a gathered topic"),
     OFFSET_REMOVAL(4, "removing a deleted stream's offsets"),
     DUPLICATE_ID_LIMIT(4, "displacing older duplicate IDs"),
     PROMISED_NUMBERS(4, "opening without waiting for the disk"),

@@ -80,6 +80,6 @@ final class PatternGroups {
         }
         return "stop its publishers, remove its own subscriptions, and run \"corduroy topic alter "
                 + topic.name().name() + " --layout " + expected
-                + "\"; clients of release 1 can then use it only on log partition 1, from cluster level 4";
+                + "\"";
     }
 }

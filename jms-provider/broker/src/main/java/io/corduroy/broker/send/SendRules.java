@@ -61,7 +61,7 @@ final class SendRules {
         if (Feature.LAYOUTS.isAt(journal.level())
                 && kind != SendKind.RELAYED
                 && !destination.hasMovedDuring(client.client())
-                && placement.isMisrouted(destination, send.groupId(), client.link.protocolVersion())) {
+                && placement.isMisrouted(destination, send.groupId())) {
             return new Refusal(
                     ErrorCode.DESTINATION_UNKNOWN, destination.name() + " has a new partition count; send again");
         }

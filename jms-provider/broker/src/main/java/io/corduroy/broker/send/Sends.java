@@ -29,13 +29,11 @@ import io.corduroy.broker.transaction.Transactions;
 import io.corduroy.log.Durability;
 import io.corduroy.log.LogFullException;
 import io.corduroy.protocol.ErrorCode;
-import io.corduroy.protocol.WireFeature;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ClientFrame.OpenProducer;
 import io.corduroy.protocol.frame.ClientFrame.Send;
 import io.corduroy.protocol.frame.ClientFrame.SendPiece;
 import io.corduroy.protocol.frame.ServerFrame;
-import io.corduroy.protocol.message.EncodedMessage;
 import io.corduroy.protocol.message.ForeignHeader;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -225,11 +223,6 @@ public final class Sends {
         }
         ForeignHeader foreign =
                 send.isForwarded() ? null : ForeignHeader.of(send.message()).orElse(null);
-        if (foreign != null && !WireFeature.FOREIGN_HEADERS.isIn(client.link.protocolVersion())) {
-            // An older client forwards the bytes that it has received, but this is a new message.
-            onSend(client, send.withMessage(EncodedMessage.withoutOpaque(send.message())));
-            return;
-        }
         Producer producer = state.producer(send.producer());
         if (producer == null || producer.client() != client.client) {
             reject(client, send, ErrorCode.PRODUCER_UNKNOWN, "producer " + send.producer() + " is not open here");
@@ -327,8 +320,7 @@ public final class Sends {
         int bytes = large.bytesOf(progress, send);
         Arrival arrival = switch (kind) {
             case OWN, FOREIGN -> canWait(client) ? Arrival.SEND : Arrival.IMMEDIATE_SEND;
-            case FORWARDED -> Arrival.FORWARD;
-            case RELAYED -> Arrival.RELAY;
+            case FORWARDED, RELAYED -> Arrival.FORWARD;
         };
         return arrival == Arrival.SEND
                 ? blocked.overflow(progress, destination, bytes, gets)
@@ -336,7 +328,7 @@ public final class Sends {
     }
 
     private static boolean canWait(AttachedClient client) {
-        return WireFeature.AWAITING_ROOM.isIn(client.link.protocolVersion()) && !client.instance.isInternal();
+        return !client.instance.isInternal();
     }
 
     private void block(
@@ -400,10 +392,7 @@ public final class Sends {
         boolean retained =
                 LogChoice.isStored(send, destination) && destination.settings().retains();
         // Relaying a send that began before the topic moved would put it behind its session's later ones.
-        boolean overtaken = destination.hasMoved()
-                && Feature.RELAY.isAt(journal.level())
-                && kind != SendKind.RELAYED
-                && !Placement.isRelayedFor(destination, client.link.protocolVersion());
+        boolean overtaken = destination.hasMoved() && kind != SendKind.RELAYED;
         if (transaction == 0 && (overtaken || (!listened && !retained))) {
             large.drop(progress);
             confirmations.add(progress, send.sequence()); // the topic has no subscribers
@@ -485,9 +474,7 @@ public final class Sends {
             Destination destination,
             LogKind log,
             boolean hasDuplicateId) {
-        // A relayed message waits for memory only if subscribers can free some.
-        if (kind == SendKind.FORWARDED
-                || (kind == SendKind.RELAYED && !state.routes().any(destination, each -> each.waitingCount() > 0))) {
+        if (kind.isFromOutbox()) {
             return null;
         }
         TransactionDraft draft = send.transaction() == 0

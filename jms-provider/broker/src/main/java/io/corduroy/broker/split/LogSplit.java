@@ -108,7 +108,7 @@ public final class LogSplit {
         return obstacles;
     }
 
-    /** The topics that get a layout in order to stay on partition 1, which restricts clients of release 1. */
+    /** The topics that get a layout in order to stay on partition 1. */
     public List<DestinationName> gathered() {
         return List.copyOf(gathered);
     }

@@ -108,15 +108,6 @@ final class ClientTable {
         return MIN_SKIP + Math.floorMod(logId, MIN_SKIP);
     }
 
-    /** For a log that has not been restored. One that numbers its clients from 1 cannot tell. */
-    boolean isFromAnotherLog(long client, long logId) {
-        long first = firstClientOf(logId);
-        return restoreNumber == 0
-                && clientNumbers.next >= first
-                && client != 0
-                && (client < first || client >= clientNumbers.nextAppended());
-    }
-
     void add(Client client) {
         clients.put(client.number(), client);
         clientsByInstance.put(client.instance(), client);

@@ -186,7 +186,7 @@ public final class Destination implements LaneOwner {
         return all;
     }
 
-    /** Whether its layout is explicit, which protocol version 1 cannot address. */
+    /** Whether its layout is explicit. */
     public boolean hasLayout() {
         return !settings.layout().isEmpty();
     }
@@ -467,7 +467,7 @@ public final class Destination implements LaneOwner {
         return relay;
     }
 
-    /** Whether this is the home of a gathered topic, and serves clients of protocol version 1. */
+    /** Whether this is the home of a gathered topic, and still has the relay for clients of release 1. */
     public boolean isRelayHome() {
         return relayHome;
     }

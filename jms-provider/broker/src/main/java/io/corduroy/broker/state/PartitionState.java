@@ -397,11 +397,6 @@ public final class PartitionState {
         return attachments.isFromLaterRestore(client);
     }
 
-    /** Whether a client number is from a log that this one replaced, as when a server starts with no data. */
-    public boolean isFromAnotherLog(long client) {
-        return attachments.isFromAnotherLog(client, logId);
-    }
-
     /** The producer number in the IDs of messages that are appended in batches: no session has it, and a restore changes it. */
     public long batchProducer() {
         return attachments.restoreNumber;

@@ -6,13 +6,13 @@ import io.corduroy.protocol.SubscriptionSpec;
 import java.util.regex.Pattern;
 
 /**
- * The two reserved subscriptions that connect a gathered topic with the entry on its home, which clients of protocol version 1
- * use. They exist from cluster level 4, and their names are stored.
+ * The two reserved subscriptions that connect a gathered topic with the entry on its home, which clients of release 1 used.
+ * Logs of the cluster levels 4 to 8 may have them, and no leader creates them.
  */
 public enum RelayDirection {
-    /** On the home, from the first such client until the topic is deleted. */
+    /** On the home. */
     FROM_HOME("from-home."),
-    /** On the gathering partition, while the home has subscribers. */
+    /** On the gathering partition, if the home has subscribers. */
     TO_HOME("to-home.");
 
     public static final String CLIENT_ID = "corduroy.topic-relay";

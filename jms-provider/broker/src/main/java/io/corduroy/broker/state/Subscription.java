@@ -200,9 +200,9 @@ public final class Subscription {
         return destination.relay() == this;
     }
 
-    /** Whether the broker moves its messages on, to a {@link #boundQueue} or to a relay's outbox. */
+    /** Whether the broker moves its messages on, to a {@link #boundQueue}, to a relay's outbox, or away from a relay's home. */
     public boolean feedsQueue() {
-        return boundQueue != null || isRelay();
+        return boundQueue != null || isRelay() || destination.isRelayHome();
     }
 
     void markDeleted() {

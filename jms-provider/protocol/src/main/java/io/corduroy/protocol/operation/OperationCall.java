@@ -22,10 +22,8 @@ public enum OperationCall {
     COMMIT,
     /** To a participant, with {@link #ID} and {@link #STEP}: forgets a prepared step. Can be repeated. */
     RELEASE,
-    /** To the gathering partition, with a topic, from level 4: relays its messages to its home. Not part of an operation. */
-    RELAY_START,
-    /** To the home, with a topic, from level 4: succeeds if that relay is no longer needed. Not part of an operation. */
-    RELAY_STOP;
+    /** With a topic: succeeds if the relay between its two entries may end, as far as this side knows. Not part of an operation. */
+    RELAY_DRAINED;
 
     private static final String PREFIX = "operation.";
 

@@ -1,6 +1,7 @@
 package io.corduroy.simulation.node;
 
 import io.corduroy.broker.ClientInfo;
+import io.corduroy.broker.access.Subject;
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.frame.ClientFrame;
@@ -8,6 +9,7 @@ import io.corduroy.protocol.frame.Frame;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.simulation.network.LinkEnd;
 import io.corduroy.simulation.network.SimulatedLink;
+import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -104,7 +106,12 @@ final class ClientLink implements LinkEnd, ClientFrame.Handler {
             partition.onConnected(
                     greeted.instance(),
                     new ClientInfo(
-                            greeted.resumable(), greeted.clientId(), greeted.user(), false, greeted.maxVersion()));
+                            greeted.resumable(),
+                            greeted.clientId(),
+                            greeted.user(),
+                            false,
+                            greeted.maxVersion(),
+                            new Subject(greeted.user(), Set.of(), false)));
             process.onClientHere(greeted.instance(), command.partition());
         }
         partition.onCommand(greeted.instance(), command);
