@@ -20,9 +20,6 @@ import java.util.TreeMap;
  */
 public record ClusterSettings(
         Optional<PartitionCounts> counts, OptionalInt replicationFactor, Map<Integer, Map<String, String>> listeners) {
-    /** The cluster level that these records need. */
-    public static final int LEVEL = 2;
-
     /** Nothing is set. */
     public static final ClusterSettings NONE = new ClusterSettings(Optional.empty(), OptionalInt.empty(), Map.of());
 

@@ -355,7 +355,7 @@ public final class PartitionEngine {
 
     // Mirrors
 
-    /** Records how far a mirror has come, so that every replica keeps the rest. Requires a leader at cluster level 3. */
+    /** Records how far a mirror has come, so that every replica keeps the rest. Requires a leader. */
     public void onMirrorAt(long mirror, long position, long wallClockMs) {
         journal.setNow(wallClockMs);
         if (!journal.isWaitingForSpace()
@@ -371,7 +371,7 @@ public final class PartitionEngine {
 
     /**
      * Changes the {@link io.corduroy.protocol.mirror.Fence} if it has the expected value. The shell refuses the clients of
-     * a fenced partition. Requires a leader at cluster level 3.
+     * a fenced partition. Requires a leader.
      */
     public void changeFence(long expected, long next, long wallClockMs, Runnable whenApplied) {
         journal.setNow(wallClockMs);

@@ -39,7 +39,7 @@ public sealed interface PartitionMessage {
     }
 
     /**
-     * A durable wildcard subscription for a partition that is being added. From cluster level 2.
+     * A durable wildcard subscription for a partition that is being added.
      *
      * @param copy empty in a confirmation
      */
@@ -83,7 +83,7 @@ public sealed interface PartitionMessage {
     }
 
     /**
-     * The access policy that the sender has applied. From cluster level 2.
+     * The access policy that the sender has applied.
      *
      * @param text empty in a confirmation, which gets no response
      */
@@ -99,7 +99,7 @@ public sealed interface PartitionMessage {
         }
     }
 
-    /** Asks or tells which streams are deleted, so that groups lose their offsets. From cluster level 4. */
+    /** Asks or tells which streams are deleted, so that groups lose their offsets. */
     record Topics(int from, TopicNotice notice) implements PartitionMessage {
         @Override
         public TransactionName transaction() {
@@ -112,7 +112,7 @@ public sealed interface PartitionMessage {
         }
     }
 
-    /** A step of a Kafka transaction. From cluster level 3. */
+    /** A step of a Kafka transaction. */
     record Kafka(int from, TransactionStep step) implements PartitionMessage {
         @Override
         public TransactionName transaction() {

@@ -233,17 +233,4 @@ class AdministrationTest {
 
         assertThat(queueStat("orders")).containsEntry("paused", "true");
     }
-
-    @Test
-    void everyWayToPauseIsRejectedAtLevel1() {
-        TestClient old = TestClient.attached(TestPartition.atLevel(1));
-        old.done(old.admin("queue.create", Map.of("name", "orders", "paused", "false")));
-        old.done(old.admin("queue.resume", Map.of("name", "orders")));
-
-        assertThat(List.of(
-                        old.admin("queue.pause", Map.of("name", "orders")),
-                        old.admin("queue.alter", Map.of("name", "orders", "paused", "true")),
-                        old.admin("queue.create", Map.of("name", "other", "paused", "true"))))
-                .allSatisfy(request -> assertThat(old.failed(request).text()).contains("cluster level 2"));
-    }
 }

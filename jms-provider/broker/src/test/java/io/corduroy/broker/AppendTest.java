@@ -2,7 +2,6 @@ package io.corduroy.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.corduroy.broker.state.kafka.ProducerStates;
 import io.corduroy.protocol.AppendStatus;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.SubscriptionSpec;
@@ -118,29 +117,6 @@ class AppendTest {
         assertThat(appender.append(7, 0, stored + 1, "late")).isEqualTo("OUT_OF_ORDER -1");
         assertThat(appender.append(7, 0, stored, text)).isEqualTo("STORED " + stored);
         partition.assertRebuilt();
-    }
-
-    @Test
-    void belowLevelFourProducerStatesAreBoundedByTheirCount() {
-        TestPartition partition = TestPartition.withMemory(8 << 20, 3);
-        StreamAppender appender = new StreamAppender(partition);
-        TestClient client = appender.client;
-        ProducerStates states = partition.engine.state().batches().producers();
-        for (int producer = 0; producer <= 1_000; producer++) {
-            client.tell(appender.batch(producer, 0, 0, List.of("a")));
-        }
-        partition.settle();
-        assertThat(client.take(ServerFrame.Failed.class).text()).contains("1000 active idempotent producers");
-
-        partition.advance(ProducerStates.PROTECTED_MS);
-        assertThat(appender.append(1_000, 0, 0, "a")).isEqualTo("STORED 1000");
-        assertThat(appender.append(0, 0, 1, "b")).isEqualTo("UNKNOWN_PRODUCER -1");
-        assertThat(states.size()).isEqualTo(1_000);
-        partition.assertRebuilt();
-
-        partition.advance(ProducerStates.EXPIRY_MS);
-        assertThat(appender.append(1, 0, 1, "b")).isEqualTo("STORED 1001");
-        assertThat(states.size()).isEqualTo(1);
     }
 
     @Test

@@ -122,16 +122,6 @@ class AuthorizationTest {
     }
 
     @Test
-    void rulesNeedClusterLevelTwo() {
-        TestClient client = new TestClient(TestPartition.atLevel(1));
-        client.user = "ada";
-        client.attach();
-        client.subscribe(1, client.open(NEWS), DURABLE, "");
-
-        assertThat(client.failed(client.admin("acl.enable", Map.of())).text()).contains("level 2");
-    }
-
-    @Test
     void onlyItsUserResumesAConnection() {
         TestClient ada = user("ada");
         restart();

@@ -133,6 +133,8 @@ class ByteLimitTest {
         send(2, LARGE);
         restart();
         assertThat(stat()).containsEntry("bytes", "");
+        partition.level = ClusterLevel.NEWEST;
+        partition.settle();
 
         client.done(client.admin(
                 "queue.alter", Map.of("name", "orders", "max-bytes", "70000B", "overflow", "drop-oldest")));

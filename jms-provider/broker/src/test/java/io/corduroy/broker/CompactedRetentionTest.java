@@ -2,7 +2,6 @@ package io.corduroy.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.log.LogConfig;
 import io.corduroy.protocol.AppendStatus;
 import io.corduroy.protocol.Compaction;
@@ -16,7 +15,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** The compaction settings, and everything but compaction that could remove a message from a compacted stream. */
 @Tag("slow")
@@ -54,21 +52,20 @@ class CompactedRetentionTest {
         assertThat(stream.messages()).containsExactly("a=1");
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {ClusterLevel.L2, ClusterLevel.L3})
-    void aConfiguredPolicyKeepsTheValuesAtEveryLevelAndAppliesOnlyToStreams(int level) throws InvalidArgumentException {
+    @Test
+    void aConfiguredPolicyKeepsTheValuesAndAppliesOnlyToStreams() throws InvalidArgumentException {
         DestinationSettings configured =
                 DestinationSettings.DEFAULTS.with(Map.of("compact", "true", "retention-size", "1"));
         BrokerConfig config =
                 BrokerConfig.builder().newDestinations(name -> configured).build();
-        KeyedStream stream = new KeyedStream(new TestPartition(1, config, TestPartition.SMALL, 1, level));
+        KeyedStream stream = new KeyedStream(new TestPartition(1, config, TestPartition.SMALL, 1));
         int queue = stream.client.open(TestClient.ORDERS);
         stream.append("a=1");
 
         passAMonth(stream);
 
         assertThat(stream.messages()).containsExactly("a=1");
-        assertThat(stream.destination().settings().compacts()).isEqualTo(level == ClusterLevel.L3);
+        assertThat(stream.destination().settings().compacts()).isTrue();
         assertThat(stream.partition.engine.state().destination(queue))
                 .matches(each -> each.settings().compaction().equals(Compaction.DEFAULTS));
     }
@@ -132,7 +129,7 @@ class CompactedRetentionTest {
     }
 
     @Test
-    void compactionNeedsAStreamAndLevel3() {
+    void compactionNeedsAStream() {
         TestClient client = TestClient.attached(new TestPartition());
         client.open(TestClient.NEWS);
         for (String verb : List.of("queue.create", "topic.alter")) {
@@ -140,10 +137,5 @@ class CompactedRetentionTest {
                             .text())
                     .contains("compact applies to streams");
         }
-
-        TestClient old = new KeyedStream(TestPartition.atLevel(ClusterLevel.L2)).client;
-        assertThat(old.failed(old.admin("topic.alter", KeyedStream.arguments("compact", "true")))
-                        .text())
-                .contains("requires cluster level 3");
     }
 }

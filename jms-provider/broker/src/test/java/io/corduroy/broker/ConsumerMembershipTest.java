@@ -3,7 +3,6 @@ package io.corduroy.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.broker.record.ClusterLevel;
-import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.group.ConsumerHeartbeat;
 import io.corduroy.protocol.group.ConsumerHeartbeat.TopicSize;
 import io.corduroy.protocol.group.ConsumerMember;
@@ -421,15 +420,5 @@ class ConsumerMembershipTest {
         settle(all);
         assertThat(partition.log.appendPosition()).isEqualTo(before);
         assertThat(Stream.of(all).mapToInt(each -> each.lostCount).sum()).isOne();
-    }
-
-    @Test
-    void needsLevel5() {
-        partition = TestPartition.atLevel(ClusterLevel.L4);
-        link.reconnect(partition);
-
-        link.tell(ConsumerHeartbeat.UNCHANGED.request("g", ConsumerHeartbeat.JOIN, first.self));
-
-        assertThat(link.client.take(ServerFrame.Failed.class).text()).contains("level 5");
     }
 }

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DeadLetterCopiesTest {
     @Test
     void eachSubscriptionLeavesAWholeCopyEvenIfItEndsAtOnce() {
-        TestPartition partition = TestPartition.atLevel(1);
+        TestPartition partition = new TestPartition();
         TestClient client = TestClient.attached(partition);
         client.done(client.admin("topic.create", Map.of("name", "news", "max-deliveries", "1")));
         int topic = client.open(TestClient.NEWS);
@@ -54,7 +54,7 @@ class DeadLetterCopiesTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void aSubscriptionEndsOnlyAfterAllItsDeadLettersHaveMoved(boolean inDurableLog) {
-        TestPartition partition = TestPartition.atLevel(1);
+        TestPartition partition = new TestPartition();
         TestClient client = TestClient.attached(partition);
         client.done(client.admin("topic.create", Map.of("name", "news", "max-deliveries", "1")));
         int topic = client.open(TestClient.NEWS);
@@ -83,7 +83,7 @@ class DeadLetterCopiesTest {
 
     @Test
     void aTopicIsNotDeletedWhileItsDeadLettersAreOnTheirWay() {
-        TestPartition partition = TestPartition.atLevel(1);
+        TestPartition partition = new TestPartition();
         TestClient client = TestClient.attached(partition);
         TestClient operator = TestClient.attached(partition);
         client.done(client.admin("topic.create", Map.of("name", "news", "max-deliveries", "1")));

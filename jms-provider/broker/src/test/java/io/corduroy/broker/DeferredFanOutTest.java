@@ -367,24 +367,6 @@ class DeferredFanOutTest {
         assertThat(rig.partition.disk.readBytes() - before).isLessThan(2L * rounds * log.maxBatchBytes());
     }
 
-    @ParameterizedTest
-    @EnumSource(names = {"COMMIT_LATER", "XA_TWO_PHASES", "DELAY"})
-    void atClusterLevel7TheWholeMessageIsCopied(Way way) {
-        Rig rig = Rig.withShops(7, false, 5 * SHOPS);
-
-        assertThat(rig.publish(way)).isLessThan(5L * SHOPS * MESSAGES);
-        assertThat(rig.depth()).isEqualTo(MESSAGES);
-        rig.partition.assertRebuilt();
-    }
-
-    @Test
-    void belowClusterLevel7ACommitEntersEverySubscription() {
-        Rig rig = Rig.withShops(6, false, 5 * SHOPS);
-
-        assertThat(rig.publish(Way.COMMIT_AT_ONCE)).isGreaterThan(5L * SHOPS * MESSAGES);
-        assertThat(rig.depth()).isEqualTo(MESSAGES);
-    }
-
     @Test
     void manyCommitsToManySubscriptionsAreAppliedInSlices() {
         Rig rig = new Rig(ClusterLevel.NEWEST, false, 200, i -> "");

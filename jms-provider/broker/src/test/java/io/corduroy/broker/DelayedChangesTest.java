@@ -2,7 +2,6 @@ package io.corduroy.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.log.LogConfig;
 import io.corduroy.protocol.DestinationName;
@@ -110,17 +109,6 @@ class DelayedChangesTest {
                 .contains("its fork");
         assertThat(run("deliver", "name=orders")).isOne();
         assertThat(receive("trial")).containsExactly("later");
-    }
-
-    @Test
-    void belowLevel6TheyCanOnlyBeListed() {
-        partition = TestPartition.atLevel(ClusterLevel.L5);
-        connect();
-        delay("orders", new Sent("later", 1, "g"));
-
-        assertThat(run("purge", "name=orders")).isZero();
-        assertThat(client.failed(request("deliver", "name=orders")).text()).contains("cluster level 6");
-        assertThat(list("orders", "")).containsExactly("later");
     }
 
     @Test

@@ -2,7 +2,6 @@ package io.corduroy.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.group.GroupError;
 import io.corduroy.protocol.group.GroupOffset;
@@ -67,24 +66,6 @@ class DeletedTopicOffsetsTest {
         logs.advance(ASK_MS);
 
         assertThat(stored(logs.coordinator)).containsExactly(recreated, unknownToADeposedHome, madeUp);
-    }
-
-    @Test
-    void belowLevelFourOnlyTheHomeItselfRemovesOffsets() {
-        TestPartition old = TestPartition.atLevel(ClusterLevel.L3);
-        old.partitionCount = 2;
-        old.placement = name -> name.name().equals("remote") ? 2 : 1;
-        old.neighbours = (to, message) -> logs.inTransit.add(message);
-        StreamAppender local = new StreamAppender(old);
-        String id = Integer.toString(local.stream);
-        GroupOffset remote = new GroupOffset("remote", 0, id, 5, "", 0);
-        commit(new GroupClient(old, ""), "g", new GroupOffset("news", 0, id, 5, "", 0), remote);
-
-        delete(local.client);
-        old.advance(ASK_MS);
-
-        assertThat(stored(old)).containsExactly(remote);
-        assertThat(logs.inTransit).isEmpty();
     }
 
     /** Creates a stream, and returns an offset for it. */

@@ -5,27 +5,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.broker.state.Footprint;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.message.MessageEncoder;
 import io.corduroy.protocol.message.MessageFields;
 import java.nio.ByteBuffer;
-import java.util.Map;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class DuplicateIdMemoryTest {
     private static final int FITTING = (1 << 20) / 16 / Footprint.DUPLICATE_ID_BYTES;
 
-    private final TestPartition partition = TestPartition.withMemory(1 << 20, ClusterLevel.L3);
+    private final TestPartition partition = TestPartition.withMemory(1 << 20, ClusterLevel.NEWEST);
     private final TestClient client = TestClient.attached(partition);
     private final long producer = client.producer(1);
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void busyQueuesDisplaceOldIdsButNotTheFewOfAQuietQueue(boolean persistent) {
-        partition.level = ClusterLevel.L4;
-        partition.settle();
         assertThat(send("quiet", 0, 20, persistent)).isEqualTo(20);
 
         for (int queue = 0; queue < 6; queue++) {
@@ -42,17 +37,6 @@ class DuplicateIdMemoryTest {
         assertThat(withMoreHeap.engine.state().stateHash())
                 .isEqualTo(partition.engine.state().stateHash());
         partition.assertRebuilt();
-    }
-
-    @Test
-    void belowLevelFourSendsAreRejectedUntilTheCacheStopsGrowing() {
-        assertThat(send("orders", 0, 2_000, true)).isBetween((long) FITTING, FITTING + 50L);
-        assertThat(client.take(ServerFrame.SendRejected.class).text())
-                .contains("memory limit for duplicate IDs", "-Xmx");
-
-        client.done(client.admin("queue.alter", Map.of("name", "orders", "duplicate-ids", "100")));
-
-        assertThat(send("orders", -1, 0, true)).isOne();
     }
 
     /** Sends a range of IDs, and returns how many messages were stored. */

@@ -6,8 +6,6 @@ import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.message.MessageEncoder;
 import io.corduroy.protocol.message.MessageFields;
 import java.nio.ByteBuffer;
-import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -18,23 +16,7 @@ class DurableSelectorsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"JMSExpiration = 0", "JMSPriority > --1"})
-    void extensionsStayOutOfALevel1Log(String selector) {
-        TestClient client = TestClient.attached(TestPartition.atLevel(1));
-        int topic = client.open(TestClient.NEWS);
-
-        assertThat(client.failed(client.consumer(1, 1, topic, DURABLE, selector, 10, List.of()))
-                        .text())
-                .contains("cluster level 2");
-        assertThat(client.failed(client.admin(
-                                "subscription.create",
-                                Map.of("topic", "news", "subscription", "audit", "selector", selector)))
-                        .text())
-                .contains("cluster level 2");
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"JMSExpiration = 0", "JMSPriority > --1"})
-    void extensionsSelectAtLevel2(String selector) {
+    void extensionsSelect(String selector) {
         TestPartition partition = new TestPartition();
         TestClient client = TestClient.attached(partition);
         int topic = client.open(TestClient.NEWS);
@@ -47,46 +29,12 @@ class DurableSelectorsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "JMSPriority % 2 = 0",
-                "a + 'b' = 'ab'",
-                "JMSReplyTo IS NULL",
-                "a = 1or NULL",
-                "convert_string_expressions:a = 1"
-            })
-    void newerSyntaxStaysOutOfALevel3Log(String selector) {
-        TestClient client = TestClient.attached(TestPartition.atLevel(3));
-        int topic = client.open(TestClient.NEWS);
-        client.open(TestClient.ORDERS);
-
-        assertThat(client.failed(client.consumer(1, 1, topic, DURABLE, selector, 10, List.of()))
-                        .text())
-                .contains("cluster level 4");
-        assertThat(client.failed(client.admin(
-                                "subscription.create",
-                                Map.of("topic", "news", "subscription", "audit", "selector", selector)))
-                        .text())
-                .contains("cluster level 4");
-        assertThat(client.failed(client.admin(
-                                "queue.fork", Map.of("name", "orders", "new", "even", "selector", selector)))
-                        .text())
-                .contains("cluster level 4");
-    }
-
-    @ParameterizedTest
     @ValueSource(strings = {"\"a-b\" = 1", "hyphenated_props:a-b = 1", "no_convert_string_expressions:a = 1"})
-    void foreignNamesStayOutOfALevel4Log(String selector) {
-        TestPartition partition = TestPartition.atLevel(4);
+    void foreignNamesAreStored(String selector) {
+        TestPartition partition = new TestPartition();
         TestClient client = TestClient.attached(partition);
         int topic = client.open(TestClient.NEWS);
 
-        assertThat(client.failed(client.consumer(1, 1, topic, DURABLE, selector, 10, List.of()))
-                        .text())
-                .contains("cluster level 5");
-
-        partition.level = 5;
-        partition.settle();
         client.subscribe(1, topic, DURABLE, selector);
         partition.assertRebuilt();
     }

@@ -2,7 +2,6 @@ package io.corduroy.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.log.Admission;
 import io.corduroy.log.LogConfig;
 import io.corduroy.protocol.DestinationName;
@@ -185,16 +184,6 @@ class EarlyDiscardTest {
         waitAMinute();
 
         assertThat(stream.read()).hasSize(sent);
-    }
-
-    @Test
-    void optingInRequiresLevel4() {
-        TestClient old = new KeyedStream(TestPartition.atLevel(ClusterLevel.L3)).client;
-
-        ServerFrame.Failed failed =
-                old.failed(old.admin("topic.alter", KeyedStream.arguments("discard-when-full", "true")));
-
-        assertThat(failed.text()).contains("level 4");
     }
 
     @Test

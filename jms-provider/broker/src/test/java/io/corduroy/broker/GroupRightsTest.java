@@ -14,15 +14,11 @@ import org.junit.jupiter.api.Test;
 
 class GroupRightsTest {
     @Test
-    void aRuleOnGroupsNeedsLevel4() {
-        TestPartition partition = TestPartition.atLevel(ClusterLevel.L3);
+    void aRuleOnGroupsIsStored() {
+        TestPartition partition = new TestPartition();
         TestClient service = new TestClient(partition, ClientInstanceId.internal(1), "", false);
         service.attach();
         Map<String, String> grant = Map.of("principal", "user:ada", "rights", "use-group", "on", "g");
-        assertThat(service.failed(service.admin("acl.grant", grant)).text()).contains("level 4");
-
-        partition.level = ClusterLevel.L4;
-        partition.advance(1_000);
         service.rows("acl.grant", grant);
         partition.crash();
 

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
-import io.corduroy.protocol.routing.Binding;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -68,19 +67,6 @@ class IdleDestinationsTest {
         partition.advance(PAST_IDLE_MS);
 
         assertThat(partition.engine.state().destination(id)).isNull();
-    }
-
-    @Test
-    void theNewSettingsAndBindingsNeedLevel5() {
-        TestClient early = TestClient.attached(TestPartition.atLevel(4));
-        early.open(new DestinationName(DestinationName.Kind.TOPIC, "t"));
-
-        assertThat(early.failed(early.admin("topic.alter", Map.of("name", "t", "delete-after-idle", "1m")))
-                        .text())
-                .contains("level 5");
-        assertThat(early.failed(early.admin("subscription.create", new Binding("t", "q").arguments()))
-                        .text())
-                .contains("level 5");
     }
 
     private void respond() {

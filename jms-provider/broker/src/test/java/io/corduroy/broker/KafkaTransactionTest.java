@@ -494,14 +494,6 @@ class KafkaTransactionTest {
     }
 
     @Test
-    void transactionsNeedClusterLevelThree() {
-        TestPartition old = TestPartition.atLevel(2);
-        TestClient client = TestClient.attached(old);
-
-        assertThat(client.failed(initCall(old, client, "tx")).text()).contains("level 3");
-    }
-
-    @Test
     void aLeaderWithoutItsLeaseDoesNotRespondFromItsState() {
         TestPartition replica = TestPartition.following(1);
         replica.lead();

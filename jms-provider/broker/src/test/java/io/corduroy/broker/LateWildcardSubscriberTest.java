@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LateWildcardSubscriberTest {
     private static final SubscriptionSpec SHARED = new SubscriptionSpec(SubscriptionSpec.Kind.SHARED, "", "s", false);
 
-    private final TestPartition partition = TestPartition.atLevel(2);
+    private final TestPartition partition = new TestPartition();
 
     private static DestinationName topic(String name) {
         return new DestinationName(DestinationName.Kind.TOPIC, name);

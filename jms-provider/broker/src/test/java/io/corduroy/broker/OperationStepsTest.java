@@ -3,7 +3,6 @@ package io.corduroy.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.broker.port.Forwarder;
-import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.log.LogConfig;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.ClientInstanceId;
@@ -33,7 +32,7 @@ class OperationStepsTest {
 
     private final ArrayDeque<Call> calls = new ArrayDeque<>();
     private final ArrayDeque<Map.Entry<String, Consumer<Forwarder.Reply>>> unsubscriptions = new ArrayDeque<>();
-    private TestPartition partition = TestPartition.atLevel(ClusterLevel.L3);
+    private TestPartition partition = new TestPartition();
     private TestClient service = new TestClient(partition);
     private TestClient application = service;
     private int queue;
@@ -45,11 +44,6 @@ class OperationStepsTest {
         @Override
         public void call(int to, OperationCall call, Map<String, String> arguments, Consumer<Reply> whenEnded) {
             calls.add(new Call(to, call, whenEnded));
-        }
-
-        @Override
-        public boolean canConfirmOn(int number) {
-            return true;
         }
 
         @Override
@@ -237,7 +231,7 @@ class OperationStepsTest {
 
     @Test
     void aPurgeThatTheNextLeaderCommitsTakesOnlyTheEarlierDelayedMessages() {
-        partition = TestPartition.atLevel(ClusterLevel.L6);
+        partition = new TestPartition();
         connect();
         sendDelayed(application.producer(1), "a");
         prepared("message.purge", Map.of());
@@ -288,7 +282,7 @@ class OperationStepsTest {
 
     @Test
     void aPurgeThatTheNextLeaderCommitsLeavesADelayedMessageThatWasCommittedAfterIt() {
-        partition = TestPartition.atLevel(ClusterLevel.L6);
+        partition = new TestPartition();
         connect();
         long producer = application.producer(1);
         sendDelayed(producer, "earlier");
@@ -311,7 +305,7 @@ class OperationStepsTest {
 
     @Test
     void aDelayedMessageThatIsMovedInDuringAPurgeGoesThroughAnOutbox() {
-        partition = TestPartition.atLevel(ClusterLevel.L6);
+        partition = new TestPartition();
         connect();
         int other = application.open(new DestinationName(DestinationName.Kind.QUEUE, "other"));
         application.tell(application
@@ -467,15 +461,5 @@ class OperationStepsTest {
             assertThat(application.failed(application.admin(call.key(), STEP)).code())
                     .isEqualTo(ErrorCode.INVALID_ARGUMENT);
         }
-    }
-
-    @Test
-    void belowLevel3NothingIsRecorded() {
-        partition = TestPartition.atLevel(ClusterLevel.L2);
-        connect();
-
-        tell(OperationCall.BEGIN, Map.of());
-
-        assertThat(service.take(ServerFrame.Failed.class).code()).isEqualTo(ErrorCode.UNSUPPORTED_VERSION);
     }
 }

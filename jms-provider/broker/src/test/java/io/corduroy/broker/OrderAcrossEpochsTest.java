@@ -2,6 +2,8 @@ package io.corduroy.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.broker.record.ClusterLevel;
+import io.corduroy.broker.record.RecordWriter;
 import io.corduroy.protocol.BranchId;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.SubscriptionSpec;
@@ -152,16 +154,14 @@ class OrderAcrossEpochsTest {
     }
 
     @Test
-    void atLevelOneAQueueWaitsForEveryClientAndKeepsItsOrder() {
+    void aQueueWaitsForEveryClientOfLevelOneAndKeepsItsOrder() {
         TestPartition old = TestPartition.atLevel(1);
         TestClient lost = TestClient.attached(old);
         int orders = lost.open(TestClient.ORDERS);
         lost.send(lost.producer(1), orders, numbers(0, 600));
-        lost.consume(1, orders, 8);
-        old.engine.prepareStop();
-        old.settle();
 
-        old.level = 2;
+        old.plant(new RecordWriter().dispatchMark(1, 4, 8));
+        old.level = ClusterLevel.NEWEST;
         old.crash();
         TestClient next = TestClient.attached(old);
         next.consume(1, orders, 1_000);

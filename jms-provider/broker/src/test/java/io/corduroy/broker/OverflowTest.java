@@ -2,7 +2,6 @@ package io.corduroy.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.SubscriptionSpec;
@@ -339,16 +338,11 @@ class OverflowTest {
     }
 
     @Test
-    void refusesSubscriptionLimitsOnAQueueAndPoliciesBelowClusterLevel3() {
-        TestClient older = TestClient.attached(TestPartition.atLevel(ClusterLevel.L2));
-
+    void refusesSubscriptionLimitsOnAQueue() {
         assertThat(client.failed(client.admin(
                                 "queue.alter", Map.of("name", "orders", "subscription-limits", "durable=1:block")))
                         .text())
                 .contains("applies to topics");
-        assertThat(older.failed(older.admin("queue.create", Map.of("name", "q", "overflow", "drop-oldest")))
-                        .text())
-                .contains("cluster level 3");
     }
 
     @Test

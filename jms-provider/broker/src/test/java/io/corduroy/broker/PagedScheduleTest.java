@@ -2,6 +2,7 @@ package io.corduroy.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.broker.state.Footprint;
 import io.corduroy.log.LogConfig;
 import io.corduroy.protocol.DestinationName;
@@ -88,7 +89,7 @@ class PagedScheduleTest {
         old.crash();
         long unpagedBytes = new Footprint(old.engine.state()).delayed().bytes();
 
-        old.level = 2;
+        old.level = ClusterLevel.NEWEST;
         old.advance(1_000);
         old.assertRebuilt();
 

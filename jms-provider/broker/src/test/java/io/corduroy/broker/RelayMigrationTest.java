@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Upgrades the two logs of a gathered topic that clients of release 1 have used. Without a forwarder and as partition 1, each log
- * takes the sends and subscriptions that a leader at cluster level 4 took. Afterwards the test carries the calls and transfers.
+ * takes the sends and subscriptions that a leader of 0.8.0 took. Afterwards the test carries the calls and transfers.
  */
 @SuppressWarnings("NullAway.Init")
 @Tag("slow")
@@ -62,7 +62,7 @@ class RelayMigrationTest {
 
         Side(int number) {
             this.number = number;
-            partition = open(number, ClusterLevel.L4, true);
+            partition = open(number, ClusterLevel.L8, true);
         }
 
         private TestPartition open(int as, int level, boolean forwards) {
@@ -73,19 +73,19 @@ class RelayMigrationTest {
             return opened;
         }
 
-        /** Hands the disk to another leader, which has done nothing yet. */
-        void restart(int as, int level, boolean forwards, Runnable meanwhile) {
+        /** Hands the disk to another leader. */
+        void restart(int as, int level, boolean forwards) {
             TestPartition next = open(as, level, forwards);
             next.disk = partition.disk;
             next.nowMs = partition.nowMs;
             partition = next;
             requests.clear();
-            next.crash(meanwhile);
+            next.crash();
         }
 
         TestClient startRelay(RelayDirection direction) {
             partition.plant(new RecordWriter().subscriptionCreated(id(), direction.specFor(topic()), ""));
-            restart(1, ClusterLevel.L4, false, () -> {});
+            restart(1, ClusterLevel.L8, false);
             return client();
         }
 
@@ -207,7 +207,7 @@ class RelayMigrationTest {
     }
 
     private void upgrade() {
-        List.of(home, gathered).forEach(side -> side.restart(side.number, ClusterLevel.NEWEST, true, () -> {}));
+        List.of(home, gathered).forEach(side -> side.restart(side.number, ClusterLevel.NEWEST, true));
     }
 
     private void step(Side side) {

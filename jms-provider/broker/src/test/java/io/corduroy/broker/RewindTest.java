@@ -119,9 +119,6 @@ class RewindTest extends ReplayFixture {
         assertThat(client.failed(admin("queue.rewind", "name=orders", "to=1s", "selector=a ="))
                         .code())
                 .isEqualTo(ErrorCode.INVALID_SELECTOR);
-        client = TestClient.attached(TestPartition.atLevel(1));
-        client.open(TestClient.ORDERS);
-        assertThat(refusal("queue.rewind", "name=orders", "to=earliest")).contains("level 2");
     }
 
     @Test

@@ -2,7 +2,6 @@ package io.corduroy.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.corduroy.broker.state.Subscription;
 import io.corduroy.protocol.BranchId;
 import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame;
@@ -10,7 +9,6 @@ import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.frame.ServerFrame.Deliver;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -243,24 +241,6 @@ class RollbackBesideCompetitorTest {
                     assertThat(row).containsEntry("messages", "300");
                     assertThat(row.get("detail")).contains("connection " + competitor.id);
                 });
-    }
-
-    @Test
-    void belowClusterLevel3TheLogKeepsItsFormatAndTheyAreDeliveredOnce() {
-        partition = TestPartition.atLevel(2);
-        failing = new TestClient(partition);
-        competitor = new TestClient(partition);
-        rollBackAndPass(300, 1);
-        partition.assertRebuilt();
-
-        crashAndResume();
-        competitor.credit(1, PLENTY);
-        failing.credit(1, PLENTY);
-
-        Subscription orders = Objects.requireNonNull(partition.engine.state().subscription(1));
-        assertThat(orders.releaser(4, 0)).isZero();
-        assertThat(competitor.takeTexts()).isEqualTo(rolledBack);
-        assertThat(failing.takeTexts()).isEmpty();
     }
 
     /** A closed competitor's message has to be late for one consumer. It stays with that one, and is not late for a second. */

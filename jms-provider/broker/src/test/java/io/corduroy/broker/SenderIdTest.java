@@ -3,6 +3,7 @@ package io.corduroy.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.broker.record.ClusterLevel;
+import io.corduroy.broker.record.RecordWriter;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.frame.ServerFrame;
@@ -73,11 +74,17 @@ class SenderIdTest {
                 "JMSMessageID = '" + ID + "'");
 
         send(sender, from, topic, message(ID, false));
-        send(sender, from, orders, message(ID, true));
-        send(sender, from, orders, message(ID, true));
         at.settle();
-
         assertThat(sender.takeTexts()).hasSize(selected);
+
+        if (level >= ClusterLevel.L4) {
+            at.plant(new RecordWriter().duplicateIdLimit(1_000));
+            at.crash();
+        }
+        at.plant(
+                at.recordOf(sender.message(from, 2, orders, 0, true, 4, MessageEncoder.encode(message(ID, true)))),
+                at.recordOf(sender.message(from, 3, orders, 0, true, 4, MessageEncoder.encode(message(ID, true)))));
+        at.crash();
         assertThat(at.depth(orders)).isEqualTo(stored);
     }
 

@@ -28,7 +28,7 @@ class SettingOriginsTest {
     }
 
     @Test
-    void belowLevel7NoOriginIsRecordedAndNothingCanBeUnset() {
+    void theOriginsOfADestinationFromBelowLevel7AreUnknown() {
         TestClient client = TestClient.attached(partition(ClusterLevel.L6));
         client.done(client.admin("queue.create", Map.of("name", "orders", "max-deliveries", "3")));
         configured = Map.of("max-messages", "9");
@@ -39,9 +39,6 @@ class SettingOriginsTest {
         assertThat(stat(client).get("warnings"))
                 .startsWith("max-messages=5 differs from the configured 9")
                 .doesNotContain("max-deliveries");
-        assertThat(client.failed(client.admin("queue.alter", Map.of("name", "orders", "unset", "max-messages")))
-                        .text())
-                .contains("cluster level 7");
     }
 
     @Test

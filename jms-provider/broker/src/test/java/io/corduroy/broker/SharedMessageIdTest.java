@@ -2,7 +2,6 @@ package io.corduroy.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.protocol.MessageIdentity;
 import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.frame.ClientFrame.Send;
@@ -16,8 +15,8 @@ class SharedMessageIdTest {
         return new Send(1, producer, 1, queue, 0, true, false, 4, 5, 0, 0, "", 0, origin, TestClient.text("x"));
     }
 
-    private static TestClient sendAndConsume(int level, Origin origin) {
-        TestPartition partition = TestPartition.atLevel(level);
+    private static TestClient sendAndConsume(Origin origin) {
+        TestPartition partition = new TestPartition();
         TestClient client = TestClient.attached(partition);
         int queue = client.open(TestClient.ORDERS);
         client.tell(send(client.producer(1), queue, origin));
@@ -29,22 +28,15 @@ class SharedMessageIdTest {
 
     @Test
     void aCopyIsDeliveredWithTheSharedId() {
-        assertThat(sendAndConsume(ClusterLevel.L3, COPY).deliveries())
+        assertThat(sendAndConsume(COPY).deliveries())
                 .singleElement()
                 .satisfies(delivery -> assertThat(delivery.origin()).isEqualTo(COPY));
-    }
-
-    @Test
-    void belowLevel3ACopyHasItsOwnId() {
-        assertThat(sendAndConsume(ClusterLevel.L2, COPY).deliveries())
-                .singleElement()
-                .satisfies(delivery -> assertThat(delivery.origin()).isEqualTo(Origin.HERE));
     }
 
     @Test
     void aClientCannotForward() {
         Origin moved = new Origin("queue://a", "EXPIRED", COPY.identity());
 
-        assertThat(sendAndConsume(ClusterLevel.L3, moved).deliveries()).isEmpty();
+        assertThat(sendAndConsume(moved).deliveries()).isEmpty();
     }
 }

@@ -6,14 +6,15 @@ import io.corduroy.broker.record.NameFields;
 import io.corduroy.broker.state.Subscription;
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.DestinationSettings;
 import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.InvalidArgumentException;
 import io.corduroy.protocol.ShareLayout;
 import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
@@ -78,44 +79,22 @@ class SharesTest {
         partition.assertRebuilt();
     }
 
-    @Test
-    void levelOneRefusesWhatNeedsALayout() {
-        TestClient client = TestClient.attached(TestPartition.atLevel(1));
-
-        for (Map<String, String> arguments :
-                List.of(Map.of("name", "a", "partitions", "12"), Map.of("name", "a", "layout", "even"))) {
-            assertThat(client.ask(client.admin("queue.create", arguments), ServerFrame.Failed.class)
-                            .text())
-                    .contains("requires cluster level 2");
-        }
-    }
-
-    @Test
-    void levelOneKeepsAPartitionedQueueWhileAClientKnowsItsCount() {
-        TestPartition partition = TestPartition.atLevel(1);
-        partition.partitionCount = 2;
-        Map<String, String> orders = Map.of("name", "orders");
-        TestClient operator = TestClient.attached(partition);
-        operator.done(operator.admin("queue.create", Map.of("name", "orders", "partitions", "2")));
-        TestClient producer = new TestClient(partition, "", true);
-        producer.attach();
-        producer.open(TestClient.ORDERS);
-        operator.rows("queue.stat", orders);
-        assertThat(operator.failed(operator.admin("queue.delete", orders)).text())
-                .contains("may still send");
-
-        partition.crash();
-        operator = TestClient.attached(partition);
-        operator.rows("queue.stat", orders);
-        assertThat(operator.failed(operator.admin("queue.delete", orders)).text())
-                .contains("may still send");
-
-        partition.advance(60_000);
-        TestClient.attached(partition).open(TestClient.NEWS);
-        operator.done(operator.admin("queue.delete", orders));
-    }
-
     /** A decided operation repeats a step that gets this code, and gives up on an invalid one. */
+    @Test
+    void aConfiguredQueueGetsMorePartitionsThanThereAreLogs() throws InvalidArgumentException {
+        DestinationSettings configured = DestinationSettings.DEFAULTS.with(Map.of("partitions", "3"));
+        BrokerConfig config =
+                BrokerConfig.builder().newDestinations(name -> configured).build();
+        TestPartition partition = new TestPartition(1, config, TestPartition.SMALL, 1);
+
+        int queue = TestClient.attached(partition).open(TestClient.ORDERS);
+
+        String layout = Objects.requireNonNull(partition.engine.state().destination(queue))
+                .settings()
+                .layout();
+        assertThat(ShareLayout.partitionsIn(layout)).containsExactly(1, 1, 1);
+    }
+
     @Test
     void aWideningThatMeetsAnotherIsToBeRepeated() {
         KeyedStream stream = new KeyedStream(new TestPartition());

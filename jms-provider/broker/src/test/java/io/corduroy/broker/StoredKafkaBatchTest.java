@@ -3,7 +3,6 @@ package io.corduroy.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.log.CorruptLogException;
 import io.corduroy.log.LogConfig;
 import io.corduroy.log.SegmentInfo;
@@ -178,14 +177,10 @@ class StoredKafkaBatchTest {
     }
 
     @Test
-    void aBatchThatAnOlderNodeCannotDecodeIsKeptWholeOnlyFromLevel7() {
-        partition = withDecoder(TestPartition.atLevel(6));
+    void aBatchThatExpandsToMoreThan2MiBIsKeptWhole() {
+        partition = withDecoder(new TestPartition());
         appender = new StreamAppender(partition);
         Supplier<String> padding = () -> "x".repeat(25_000);
-        assertThatThrownBy(() -> append(padding)).hasMessageContaining("MESSAGE_TOO_LARGE");
-
-        partition.level = 7;
-        partition.advance(1_000);
 
         assertThat(append(padding)).isLessThan(25_000);
         assertThat(appender.readAll()).isEqualTo(sent);
@@ -299,15 +294,6 @@ class StoredKafkaBatchTest {
 
         assertThat(appender.readAll()).isEqualTo(sent);
         assertThat(fetch(0, 1 << 20)).isEqualTo(setting.equals("compact") ? List.of("0+100") : offsets(0, COUNT));
-    }
-
-    @Test
-    void belowClusterLevelThreeMessagesAreStored() {
-        partition = TestPartition.atLevel(ClusterLevel.L2);
-        appender = new StreamAppender(partition);
-
-        assertThat(append()).isGreaterThan((long) PADDING.length() * COUNT);
-        assertThat(appender.readAll()).isEqualTo(sent);
     }
 
     @ParameterizedTest

@@ -298,11 +298,6 @@ class StreamTest {
 
     @Test
     void invalidRequestsAreRefused() {
-        TestClient old = TestClient.attached(TestPartition.atLevel(1));
-
-        assertThat(old.failed(old.admin("topic.create", Map.of("name", "t", "stream", "true")))
-                        .text())
-                .contains("cluster level 2");
         assertThat(client.failed(client.admin("queue.create", Map.of("name", "q", "stream", "true")))
                         .text())
                 .contains("cannot be a stream");

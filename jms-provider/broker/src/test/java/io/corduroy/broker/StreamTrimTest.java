@@ -2,7 +2,6 @@ package io.corduroy.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.IsoTime;
 import io.corduroy.protocol.frame.ServerFrame;
@@ -91,9 +90,6 @@ class StreamTrimTest {
 
         assertThat(refusal(stream, "2").text()).contains("offset 2 is out of range");
         assertThat(refusal(stream, "-1").text()).contains("is invalid; allowed: ");
-        assertThat(refusal(new KeyedStream(TestPartition.atLevel(ClusterLevel.L2)), "0")
-                        .text())
-                .contains("requires cluster level 3");
         assertThat(stream.messages()).containsExactly("a=1");
     }
 }

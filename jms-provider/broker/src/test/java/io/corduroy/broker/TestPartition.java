@@ -6,6 +6,7 @@ import io.corduroy.broker.journal.LingerPolicy;
 import io.corduroy.broker.lane.LaneMemory;
 import io.corduroy.broker.port.Forwarder;
 import io.corduroy.broker.record.ClusterLevel;
+import io.corduroy.broker.record.RecordWriter;
 import io.corduroy.broker.state.Liveness;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.StateReader;
@@ -381,10 +382,21 @@ final class TestPartition implements PartitionShell {
         } while (again);
     }
 
-    /** Writes a record that no leader writes, behind the engine's back. A {@link #crash} must follow. */
-    void plant(ByteBuffer record) {
+    /** The record of a send outside transactions, for {@link #plant}. */
+    ByteBuffer recordOf(ClientFrame.Send send) {
+        ByteBuffer head = new RecordWriter().messageHead(send, 0, false, false, nowMs);
+        return ByteBuffer.allocate(head.remaining() + send.message().remaining())
+                .put(head)
+                .put(send.message())
+                .flip();
+    }
+
+    /** Writes a batch that only an earlier release writes, behind the engine's back. A {@link #crash} must follow. */
+    void plant(ByteBuffer... records) {
         settle();
-        log.append(nowMs, record, Durability.FORCED);
+        for (ByteBuffer record : records) {
+            log.append(nowMs, record, Durability.FORCED);
+        }
         for (FlushTask task = log.takeForcedFlush(); task != null; task = log.takeForcedFlush()) {
             try {
                 log.onFlushed(task.run());

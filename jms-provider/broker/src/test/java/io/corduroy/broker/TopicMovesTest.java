@@ -64,11 +64,6 @@ class TopicMovesTest {
         }
 
         @Override
-        public boolean canConfirmOn(int number) {
-            return true;
-        }
-
-        @Override
         public void confirmLayout(
                 DestinationName name, int number, boolean create, Consumer<Optional<Map<String, String>>> whenEnded) {
             throw new AssertionError();
@@ -344,6 +339,21 @@ class TopicMovesTest {
         assertThat(other.deliveries()).isEmpty();
         assertThat(other.all(ServerFrame.Failed.class).stream().map(ServerFrame.Failed::code))
                 .isEqualTo(ofPattern ? List.of() : List.of(ErrorCode.DESTINATION_UNKNOWN));
+    }
+
+    @Test
+    void aTopicThatAnOldLogHasFixedStays() {
+        partition.disconnect(publisher, true);
+        partition.plant(new RecordWriter().topicFixed(topic));
+        partition.crash();
+        partition.assertRebuilt();
+        subscriber.attach();
+        subscriber.resumed();
+
+        gather();
+
+        assertThat(mayHaveSubscribed()).isTrue();
+        assertThat(hasMoved(topic)).isFalse();
     }
 
     /** Restarts with a relay that an earlier leader has created. The gathering partition does not respond. */

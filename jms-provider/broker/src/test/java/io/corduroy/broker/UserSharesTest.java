@@ -2,12 +2,14 @@ package io.corduroy.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.broker.record.BatchRecord;
 import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.broker.state.kafka.ProducerStates;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.group.GroupOffset;
 import io.corduroy.protocol.group.GroupRequest;
+import io.corduroy.protocol.stream.Streams;
 import io.corduroy.protocol.transaction.Caller;
 import io.corduroy.protocol.transaction.TransactionCodec;
 import io.corduroy.protocol.transaction.TransactionRequest;
@@ -73,13 +75,25 @@ class UserSharesTest {
     void producersAndOffsetsOfLevelThreeCarryOverAndExpire() {
         TestPartition old = TestPartition.atLevel(ClusterLevel.L3);
         StreamAppender appender = new StreamAppender(old, "shop");
-        appender.append(7, 0, 0, "a");
-        appender.append(8, 0, 0, "b");
-        new GroupClient(old, "shop").commit(5);
+        for (long producer : new long[] {7, 8}) {
+            ClientFrame.Send send = appender.client.message(
+                    old.engine.state().batchProducer(),
+                    producer,
+                    appender.stream,
+                    0,
+                    true,
+                    Streams.LANE,
+                    TestClient.text("unpacked"));
+            old.plant(
+                    new BatchRecord(appender.stream, 1, producer, 0, 0, 1_000, false, false, 0, 0).encode(),
+                    old.recordOf(send));
+            old.crash();
+        }
+        new GroupClient(old, "").commit(5);
         old.assertRebuilt();
 
-        old.level = ClusterLevel.L4;
-        old.settle();
+        old.level = ClusterLevel.NEWEST;
+        appender = new StreamAppender(old, "shop");
         assertThat(appender.append(7, 0, 1, "c")).isEqualTo("STORED 2");
         old.assertRebuilt();
         old.crash();

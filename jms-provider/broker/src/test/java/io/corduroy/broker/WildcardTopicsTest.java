@@ -6,8 +6,6 @@ import io.corduroy.broker.destination.SubscriptionCopy;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSettings;
 import io.corduroy.protocol.SubscriptionSpec;
-import io.corduroy.protocol.frame.ClientFrame;
-import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.routing.TopicPattern;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
@@ -26,7 +24,7 @@ class WildcardTopicsTest {
 
     @Test
     void onlyAnUnusedPatternIsDeleted() {
-        TestPartition partition = TestPartition.atLevel(2);
+        TestPartition partition = new TestPartition();
         TestClient client = TestClient.attached(partition);
         int unused = client.open(topic(TopicPattern.PREFIX + "#"));
         int used = client.open(PATTERN);
@@ -41,16 +39,6 @@ class WildcardTopicsTest {
         partition.assertRebuilt();
         partition.crash();
         assertThat(partition.depth(used)).isEqualTo(1);
-    }
-
-    @Test
-    void patternsNeedClusterLevelTwo() {
-        TestClient client = TestClient.attached(TestPartition.atLevel(1));
-
-        ServerFrame.Failed failed =
-                client.failed(new ClientFrame.OpenDestination(1, client.nextRequest(), PATTERN, true));
-
-        assertThat(failed.text()).contains("level 2");
     }
 
     @Test

@@ -104,11 +104,8 @@ public enum AdminArgument {
     UNSET(
             "unset",
             Type.RESTRICTION,
-            "Settings that take their values from the configuration again, separated by commas. Requires cluster level 7."),
-    REPLACE(
-            "replace",
-            Type.FLAG,
-            "If the binding exists, change its selector without missing a message. Requires cluster level 7."),
+            "Settings that take their values from the configuration again, separated by commas."),
+    REPLACE("replace", Type.FLAG, "If the binding exists, change its selector without missing a message."),
     OVERRIDE_UNKNOWN(
             "override-unknown",
             Type.FLAG,

@@ -186,7 +186,7 @@ public enum DestinationSetting {
     PAUSED(
             "paused",
             "true or false",
-            "Accept messages but dispatch none. Requires cluster level 2.",
+            "Accept messages but dispatch none.",
             settings -> String.valueOf(settings.paused()),
             (text, draft) -> {
                 draft.paused = text.equals("true");
@@ -197,8 +197,7 @@ public enum DestinationSetting {
             "layout",
             "even, gathered, hashed, a list of log partitions such as 2,5,5, or empty",
             "The log that holds each partition of a new destination. even: any log, chosen by least use in a command and by the name in the configuration. gathered: log 1, for a topic."
-                    + " hashed: the name decides. Empty: gathered for virtual topics and those that a pattern matches, otherwise hashed."
-                    + " Requires cluster level 2, and 3 for gathered.",
+                    + " hashed: the name decides. Empty: gathered for virtual topics and those that a pattern matches, otherwise hashed.",
             DestinationSettings::layout,
             (text, draft) -> {
                 draft.layout = text;
@@ -208,7 +207,7 @@ public enum DestinationSetting {
     STREAM(
             "stream",
             "true or false",
-            "Makes a new topic a stream: its messages get offsets and are retained, by default for 7d. Requires cluster level 2.",
+            "Makes a new topic a stream: its messages get offsets and are retained, by default for 7d.",
             settings -> String.valueOf(settings.stream()),
             (text, draft) -> {
                 draft.stream = text.equals("true");
@@ -218,7 +217,7 @@ public enum DestinationSetting {
     REDELIVERY_BLOCKING(
             "redelivery-blocking",
             "true or false",
-            "A consumer gets no later message during a redelivery delay, which keeps the order. Requires cluster level 3.",
+            "A consumer gets no later message during a redelivery delay, which keeps the order.",
             settings -> String.valueOf(settings.redeliveryBlocking()),
             (text, draft) -> {
                 draft.redeliveryBlocking = text.equals("true");
@@ -228,8 +227,7 @@ public enum DestinationSetting {
     OVERFLOW(
             "overflow",
             "reject, block or drop-oldest",
-            "What happens at max-messages or max-bytes: the send fails, the producer waits, or the oldest message is discarded."
-                    + " Requires cluster level 3.",
+            "What happens at max-messages or max-bytes: the send fails, the producer waits, or the oldest message is discarded.",
             settings -> settings.overflow().key(),
             (text, draft) -> {
                 Optional<OverflowPolicy> policy = OverflowPolicy.named(text);
@@ -241,7 +239,7 @@ public enum DestinationSetting {
             "subscription-limits",
             "a list such as audit=100000:block,non-durable=1000:drop-oldest, or none",
             "Maximum number of messages and overflow policy for single subscriptions of a topic, by name. durable and non-durable"
-                    + " stand for all others of that kind. Requires cluster level 3.",
+                    + " stand for all others of that kind.",
             DestinationSettings::subscriptionLimits,
             (text, draft) -> {
                 draft.subscriptionLimits = text.equals("none") ? "" : text;
@@ -252,7 +250,7 @@ public enum DestinationSetting {
             "compact",
             "true, false or with-retention",
             "A stream keeps only the newest message of each key. true: retention-time and retention-size have no effect."
-                    + " with-retention: they apply as well. Requires cluster level 3.",
+                    + " with-retention: they apply as well.",
             settings -> settings.compaction().policy().key(),
             (text, draft) -> {
                 Optional<Compaction.Policy> policy = Compaction.Policy.named(text);
@@ -263,7 +261,7 @@ public enum DestinationSetting {
     COMPACTION_LAG(
             "compaction-lag",
             "0 or more (units: ms, s, m, h, d)",
-            "How long after its arrival a message is exempt from compaction. Requires cluster level 3.",
+            "How long after its arrival a message is exempt from compaction.",
             settings -> SettingText.formatDurationMs(settings.compaction().lagMs()),
             (text, draft) -> {
                 OptionalLong ms = SettingText.parseDurationMs(text);
@@ -274,8 +272,7 @@ public enum DestinationSetting {
     TOMBSTONE_RETENTION(
             "tombstone-retention",
             "0 or more (units: ms, s, m, h, d)",
-            "How long a message without a body stays in a compacted stream after the older values of its key were removed."
-                    + " Requires cluster level 3.",
+            "How long a message without a body stays in a compacted stream after the older values of its key were removed.",
             settings -> SettingText.formatDurationMs(settings.compaction().tombstoneRetentionMs()),
             (text, draft) -> {
                 OptionalLong ms = SettingText.parseDurationMs(text);
@@ -287,7 +284,7 @@ public enum DestinationSetting {
             "kafka-configs",
             "a list such as max.message.bytes=65536;segment.ms=60000, or none",
             "The Kafka topic configs of a stream. +NAME=VALUE and -NAME change single ones. For retention and compaction they"
-                    + " are only a record: the stream's own settings decide. Requires cluster level 3.",
+                    + " are only a record: the stream's own settings decide.",
             settings -> settings.kafkaConfigs().text(),
             (text, draft) -> {
                 draft.kafkaConfigs = draft.kafkaConfigs.with(text);
@@ -298,7 +295,7 @@ public enum DestinationSetting {
             "discard-when-full",
             "true or false",
             "A full disk may remove the oldest messages of a stream that is not compacted, even if no Kafka group has read"
-                    + " them. Requires cluster level 4.",
+                    + " them.",
             settings -> String.valueOf(settings.discardWhenFull()),
             (text, draft) -> {
                 draft.discardWhenFull = text.equals("true");
@@ -308,7 +305,7 @@ public enum DestinationSetting {
     DEAD_LETTER_NON_PERSISTENT(
             "dead-letter-non-persistent",
             "true or false",
-            "If false, non-persistent messages are discarded instead of going to dead-letter-queue or expiry-queue. Requires cluster level 5.",
+            "If false, non-persistent messages are discarded instead of going to dead-letter-queue or expiry-queue.",
             settings -> String.valueOf(settings.deadLetterNonPersistent()),
             (text, draft) -> {
                 draft.extras = draft.extras.with("dead-letter-non-persistent", text.equals("true") ? 0 : 1);
@@ -319,13 +316,13 @@ public enum DestinationSetting {
     DELETE_AFTER_IDLE(
             "delete-after-idle",
             "Deletes a queue or topic that has been empty and unused for this long. A configured value applies only to automatically"
-                    + " created ones. Requires cluster level 5.",
+                    + " created ones.",
             settings -> settings.extras().deleteAfterIdleMs()),
 
     /** {@link DestinationSettings.Extras#subscriptionIdleMs()}. */
     SUBSCRIPTION_IDLE_TIME(
             "subscription-idle-time",
-            "Deletes a topic's durable subscription, with its messages, when it has had no consumer for this long. Requires cluster level 5.",
+            "Deletes a topic's durable subscription, with its messages, when it has had no consumer for this long.",
             settings -> settings.extras().subscriptionIdleMs()),
 
     /** {@link DestinationSettings.Extras#bound()}. */
@@ -333,7 +330,7 @@ public enum DestinationSetting {
             "bound",
             "true or false",
             "Set on a queue by topic bind: it is the origin of its dead letters, is never deleted as idle, and its deletion removes"
-                    + " its bindings. Requires cluster level 5.",
+                    + " its bindings.",
             settings -> String.valueOf(settings.extras().bound()),
             (text, draft) -> {
                 draft.extras = draft.extras.with("bound", text.equals("true") ? 1 : 0);

@@ -1,6 +1,5 @@
 package io.corduroy.broker.access;
 
-import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.protocol.AdminColumn;
 import java.util.ArrayList;
 import java.util.List;
@@ -78,17 +77,6 @@ public record AccessPolicy(long version, boolean enforced, List<Entry> entries, 
                         .append('\t')
                         .append(entry.value()));
         return text.toString();
-    }
-
-    /** The cluster level that its rights and logins need. An older node would ignore them. */
-    public int level() {
-        if (!logins.equals(LoginTable.NONE)) {
-            return ClusterLevel.L5;
-        }
-        return entries.stream()
-                .mapToInt(entry -> Right.named(entry.rule()).map(Right::level).orElse(ClusterLevel.L2))
-                .max()
-                .orElse(ClusterLevel.L2);
     }
 
     /** What a user may do. Takes time in proportion to their groups and roles. */

@@ -10,7 +10,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The part of the access policy that nodes authenticate with, from cluster level 5. Partitions only store it. Immutable.
+ * The part of the access policy that nodes authenticate with. Partitions only store it. Immutable.
  *
  * @param accounts by user name, the text that follows the colon in a users file
  * @param proofKey signs the proofs of earlier logins; empty until a node has offered one

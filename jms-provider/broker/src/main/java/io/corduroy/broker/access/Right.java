@@ -1,6 +1,5 @@
 package io.corduroy.broker.access;
 
-import io.corduroy.broker.record.ClusterLevel;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Map;
@@ -61,11 +60,6 @@ public enum Right {
             case USE_GROUP, DESCRIBE_GROUP, DELETE_GROUP, USE_TRANSACTIONAL_ID, DESCRIBE_TRANSACTIONAL_ID -> true;
             default -> false;
         };
-    }
-
-    /** The cluster level from which every node enforces it. */
-    int level() {
-        return compareTo(ADMIN) > 0 ? ClusterLevel.L4 : ClusterLevel.L2;
     }
 
     static Optional<Right> named(String key) {

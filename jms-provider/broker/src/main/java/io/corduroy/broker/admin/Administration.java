@@ -156,7 +156,7 @@ public final class Administration {
             }
             if (request.text(AdminArgument.IF_IDLE).isPresent()
                     || (request.verb().deletesIdle() && !client.instance.isInternal())) {
-                throw Refused.invalid("a deletion by idle time needs the administration service and cluster level 3");
+                throw Refused.invalid("a deletion by idle time needs the administration service");
             }
             Permissions user = client.access.permissions(state);
             if (request.verb().isCharged()
@@ -249,8 +249,7 @@ public final class Administration {
             case TRANSACTION_FORGET -> branchVerbs.forget(call);
             case NODE_STAT -> call.respond(List.of(tables.partition(call.verb(), shell.busyTimes())));
             case GROUP_LIST, GROUP_DESCRIBE, GROUP_DELETE, GROUP_RESET ->
-                throw new Refused(
-                        ErrorCode.UNSUPPORTED_VERSION, "group commands require protocol version 2 and cluster level 2");
+                throw new Refused(ErrorCode.UNSUPPORTED_VERSION, "group commands need the administration service");
             case MIRROR_LIST -> mirrors.list(call);
             case MIRROR_FORGET -> mirrors.forget(call);
             case NODE_BACKUP -> backUp(call);

@@ -13,7 +13,6 @@ import io.corduroy.broker.destination.WildcardTopics;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.journal.PartitionContext;
 import io.corduroy.broker.record.ClusterLevel;
-import io.corduroy.broker.record.Feature;
 import io.corduroy.broker.record.SettingOrigins;
 import io.corduroy.broker.settings.SettingChecks;
 import io.corduroy.broker.settings.SettingsResolver;
@@ -124,20 +123,13 @@ final class DestinationVerbs {
         return settings.values().stream().anyMatch(value -> value.startsWith(DestinationName.OUTBOX_PREFIX));
     }
 
-    /** The settings as the cluster level lets them be recorded. */
+    /** A copy of the settings, if the cluster level lets them be recorded. */
     private Map<String, String> forLevel(Map<String, String> settings) throws Refused {
-        Map<String, String> recorded = new LinkedHashMap<>(settings);
-        if (!Feature.PAUSING.isAt(journal.level()) && "true".equals(recorded.remove(DestinationSetting.PAUSED.key()))) {
-            throw Refused.invalid(Feature.PAUSING.required());
-        }
-        if (!Feature.STREAMS.isAt(journal.level()) && "true".equals(recorded.remove(DestinationSetting.STREAM.key()))) {
-            throw Refused.invalid(Feature.STREAMS.required());
-        }
-        Optional<String> problem = ClusterLevel.problemOf(recorded, Math.max(journal.level(), ClusterLevel.L2));
-        if (problem.isPresent()) { // layouts, the other setting of level 2, are checked where they are resolved
+        Optional<String> problem = ClusterLevel.problemOf(settings, journal.level());
+        if (problem.isPresent()) {
             throw Refused.invalid(problem.get());
         }
-        return recorded;
+        return new LinkedHashMap<>(settings);
     }
 
     /** The values that an alteration gives, and for the settings that it unsets the configured ones. */
@@ -145,7 +137,6 @@ final class DestinationVerbs {
         Map<String, String> changes = call.request().settings();
         Set<DestinationSetting> unset = unsetBy(call);
         if (!unset.isEmpty()) {
-            Feature.SETTING_SOURCES.require(journal.level(), Refused::invalid);
             Destination destination = destination(call, AdminArgument.NAME);
             DestinationSettings resolved = journal.settings.resolve(destination.name(), typeOf(destination));
             unset.forEach(setting -> changes.put(setting.key(), setting.textIn(resolved)));
@@ -162,11 +153,9 @@ final class DestinationVerbs {
         return SettingsResolver.typeOf(destination.name(), destination.settings().stream());
     }
 
-    /** What an alteration changes in the origins of the settings; empty if nothing, or if the cluster level has none. */
-    private String originsOf(AdminCall call, Map<String, String> changes) throws InvalidArgumentException {
-        return Feature.SETTING_SOURCES.isAt(journal.level())
-                ? SettingOrigins.ofChange(changes.keySet(), unsetBy(call))
-                : "";
+    /** What an alteration changes in the origins of the settings; empty if nothing. */
+    private static String originsOf(AdminCall call, Map<String, String> changes) throws InvalidArgumentException {
+        return SettingOrigins.ofChange(changes.keySet(), unsetBy(call));
     }
 
     /** Returns all settings as they will be. */
@@ -215,9 +204,7 @@ final class DestinationVerbs {
         } else if (call.address().given() && destination.settings().stream() && placement.isHome(destination.name())) {
             layouts.widen(destination, changes);
             journal.doneWhenApplied(call.link(), call.requestId());
-        } else if (call.link().isInternal()
-                && !destination.settings().stream()
-                && Feature.LAYOUTS.isAt(journal.level())) {
+        } else if (call.link().isInternal() && !destination.settings().stream()) {
             Map<String, String> recorded = layouts.forReplacement(destination, forLevel(changes));
             destination.origins().with(originsOf(call, changes)).putInto(recorded);
             deletions.replace(destination, recorded, announcement(destination), call.link(), call.requestId());

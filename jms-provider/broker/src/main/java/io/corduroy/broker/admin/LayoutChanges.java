@@ -5,7 +5,6 @@ import io.corduroy.broker.connection.AttachedClients;
 import io.corduroy.broker.destination.Placement;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.port.Effects;
-import io.corduroy.broker.record.Feature;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.protocol.AdminColumn;
@@ -81,10 +80,6 @@ final class LayoutChanges {
 
     /** All settings of the queue or topic that replaces one. */
     Map<String, String> forReplacement(Destination queue, Map<String, String> changes) throws InvalidArgumentException {
-        if (!Feature.GATHERING.isAt(journal.level())
-                && ShareLayout.textIn(changes).equals(ShareLayout.GATHERED)) {
-            throw new InvalidArgumentException(Feature.GATHERING.required());
-        }
         Map<String, String> settings = queue.settings().toMap();
         settings.remove(LAYOUT);
         settings.putAll(changes);
@@ -100,13 +95,10 @@ final class LayoutChanges {
         return settings;
     }
 
-    private void requireCount(DestinationName name, int count) throws InvalidArgumentException {
+    private static void requireCount(DestinationName name, int count) throws InvalidArgumentException {
         if (count > Spread.MOST && name.kind().isQueue()) {
             throw new InvalidArgumentException(
                     name + " cannot have " + count + " partitions: a queue has at most " + Spread.MOST);
-        }
-        if (count > Spread.MOST && !Feature.WIDE_STREAMS.isAt(journal.level())) {
-            throw new InvalidArgumentException(Feature.WIDE_STREAMS.required("a partition count above " + Spread.MOST));
         }
     }
 

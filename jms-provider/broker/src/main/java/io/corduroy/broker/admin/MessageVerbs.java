@@ -8,7 +8,6 @@ import io.corduroy.broker.destination.Placement;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.journal.PartitionContext;
 import io.corduroy.broker.record.DelayedChange;
-import io.corduroy.broker.record.Feature;
 import io.corduroy.broker.record.MoveReason;
 import io.corduroy.broker.state.DelayedScan;
 import io.corduroy.broker.state.Destination;
@@ -74,8 +73,7 @@ final class MessageVerbs {
     Optional<DelayedScan.Ends> delayedEnds(AdminCall call) throws Refused {
         if (call.verb() != AdminVerb.MESSAGE_PURGE
                 || call.request().flag(AdminArgument.AVAILABLE_ONLY)
-                || call.request().count(AdminArgument.LIMIT).isPresent()
-                || !Feature.DELAYED_CHANGES.isAt(journal.level())) {
+                || call.request().count(AdminArgument.LIMIT).isPresent()) {
             return Optional.empty();
         }
         Destination queue = destinations.destination(call, AdminArgument.NAME);
@@ -101,7 +99,6 @@ final class MessageVerbs {
 
     /** The task of a request that concerns only delayed messages. */
     DelayedRemoval changeDelayed(AdminCall call, DelayedChange.Action action) throws Refused {
-        Feature.DELAYED_CHANGES.require(journal.level(), text -> new Refused(ErrorCode.UNSUPPORTED_VERSION, text));
         if (call.request().flag(AdminArgument.AVAILABLE_ONLY)) {
             throw Refused.invalid("\"delayed\" and \"available-only\" exclude each other");
         }
@@ -278,10 +275,9 @@ final class MessageVerbs {
 
     private void requireHere(DestinationName target) throws Refused {
         if (!placement.isHere(target) && state.destination(target) == null) { // otherwise it has a queue partition here
-            throw Refused.invalid(
-                    target + " lives on partition " + placement.partitionOf(target)
-                            + ", the messages on partition " + partition
-                            + ": they are moved within a partition only, unless client and cluster are upgraded (cluster level 2)");
+            throw Refused.invalid(target + " lives on partition " + placement.partitionOf(target)
+                    + ", the messages on partition " + partition
+                    + ": only the administration service moves them between partitions, and not to a temporary queue");
         }
     }
 

@@ -106,7 +106,7 @@ final class MoveRoom {
                 }));
     }
 
-    /** A report lacks the bytes while the target is counting them, and always if its leader is of an older release. */
+    /** A report lacks the bytes while the target is counting them. */
     private void onReport(Map<String, String> row, Load forwarding) {
         Backlog reported = Backlog.parse(target, row);
         if (reported.settings().maxBytes() == 0

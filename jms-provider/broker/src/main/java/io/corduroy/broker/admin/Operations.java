@@ -4,7 +4,6 @@ import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.attachment.Refused;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.port.Effects;
-import io.corduroy.broker.record.Feature;
 import io.corduroy.broker.record.PreparedStep;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.Subscription;
@@ -63,14 +62,8 @@ public final class Operations {
             return false;
         }
         OperationSteps.Work.attempt(link, command.requestId(), () -> {
-            if (!Feature.ATOMIC_OPERATIONS.isAt(journal.level())
-                    || shell.forwarder().isEmpty()) {
-                // After BEGIN has succeeded at the home, this partition is about to record the level too.
-                throw new Refused(
-                        call.equals(Optional.of(OperationCall.BEGIN))
-                                ? ErrorCode.UNSUPPORTED_VERSION
-                                : ErrorCode.RESOURCE_EXHAUSTED,
-                        "the cluster level is being raised; try again");
+            if (shell.forwarder().isEmpty()) {
+                throw new Refused(ErrorCode.UNSUPPORTED_VERSION, "this partition cannot reach the others");
             }
             try {
                 dispatch(call, link, command);

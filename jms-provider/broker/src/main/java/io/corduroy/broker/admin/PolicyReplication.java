@@ -7,8 +7,6 @@ import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.journal.PartitionContext;
 import io.corduroy.broker.port.Effects;
-import io.corduroy.broker.record.ClusterLevel;
-import io.corduroy.broker.record.Feature;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
@@ -63,14 +61,10 @@ public final class PolicyReplication {
                     new ServerFrame.Rows(partition, requestId, List.of(applied().toRow())));
             return;
         }
-        Feature.AUTHORIZATION.require(journal.level(), InvalidArgumentException::new);
         if (!link.isInternal() || partition != ORIGIN) {
             throw new InvalidArgumentException("acl commands must be sent to the administration service");
         }
         AccessPolicy changed = PolicyEdits.apply(newest(), request, journal.wallClockMs());
-        if (changed.level() > journal.level()) {
-            throw new InvalidArgumentException(ClusterLevel.required("this right", changed.level()));
-        }
         String text = changed.text();
         int bytes = text.getBytes(StandardCharsets.UTF_8).length;
         if (bytes > maxBytes && changed.entries().size() > newest().entries().size()) {
@@ -84,7 +78,6 @@ public final class PolicyReplication {
     /** Runs a change of the logins, which only the administration service can send. */
     void onChange(LoginTable.Change change, AttachedClient.LinkSide link, long requestId)
             throws InvalidArgumentException {
-        Feature.STORED_LOGINS.require(journal.level(), InvalidArgumentException::new);
         AccessPolicy changed = PolicyEdits.apply(newest(), change, maxBytes, journal.wallClockMs());
         append(changed, changed.text());
         changes.add(new Change(changed, link, requestId, journal.nowMs() + CONFIRM_TIMEOUT_MS));
@@ -92,15 +85,11 @@ public final class PolicyReplication {
 
     public void onMessage(int from, long version, String text) {
         confirmed.merge(from, version, Math::max);
-        if (text.isEmpty() || !Feature.AUTHORIZATION.isAt(journal.level())) {
+        if (text.isEmpty()) {
             return;
         }
         if (version > newest().version()) {
-            AccessPolicy offered = AccessPolicy.parse(version, text);
-            if (offered.level() > journal.level()) {
-                return; // the sender repeats it
-            }
-            append(offered, text);
+            append(AccessPolicy.parse(version, text), text);
         }
         journal.whenApplied(() -> shell.sendPolicy(from, applied().version(), ""));
     }

@@ -145,7 +145,7 @@ record StepVerbs(
         return call.request().text(AdminArgument.IF_IDLE).isPresent();
     }
 
-    /** Removes the arguments that only {@link #check} needs. An older release could not commit a step that has them. */
+    /** Removes the arguments that only {@link #check} needs. */
     static void dropConditions(Map<String, String> arguments) {
         arguments.remove(AdminArgument.IF_IDLE.key());
         arguments.remove(AdminArgument.WITH_MESSAGES.key());

@@ -3,7 +3,6 @@ package io.corduroy.broker.admin;
 import io.corduroy.broker.attachment.Refused;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.lane.Lane;
-import io.corduroy.broker.record.Feature;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.stream.StreamReads;
@@ -38,9 +37,6 @@ final class StreamTrims {
     }
 
     void trim(AdminCall call, Destination stream) throws Refused, InvalidArgumentException {
-        if (!Feature.TRIMMING.isAt(journal.level())) {
-            throw new Refused(ErrorCode.UNSUPPORTED_VERSION, Feature.TRIMMING.required());
-        }
         check(stream);
         StreamStart before = StreamStart.parse(call.request().required(AdminArgument.BEFORE));
         if (before.value() == Streams.LATEST) {

@@ -3,11 +3,9 @@ package io.corduroy.broker.admin;
 import io.corduroy.broker.attachment.Refused;
 import io.corduroy.broker.delivery.DeliveryPort;
 import io.corduroy.broker.delivery.Dispatcher;
-import io.corduroy.broker.destination.DurableSelectors;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.journal.PartitionContext;
 import io.corduroy.broker.lane.LaneProgress;
-import io.corduroy.broker.record.Feature;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.Subscription;
@@ -172,16 +170,10 @@ final class SubscriptionVerbs {
         if (spec.name().isEmpty()) {
             throw Refused.invalid("a durable subscription requires a name");
         }
-        if (Binding.of(call.request()).isPresent()) {
-            Feature.BINDINGS.require(journal.level(), Refused::invalid);
-        }
         boolean replaces = call.request().flag(AdminArgument.REPLACE);
         if (replaces && Binding.of(call.request()).isEmpty()) {
             throw Refused.invalid(
                     "only a binding can be replaced; the consumers of a subscription depend on its selector");
-        }
-        if (replaces) {
-            Feature.SELECTOR_CHANGES.require(journal.level(), Refused::invalid);
         }
         String text = call.request().text(AdminArgument.SELECTOR).orElse("");
         for (Subscription each : state.subscriptionsNamed(spec)) {
@@ -204,10 +196,6 @@ final class SubscriptionVerbs {
         }
         if (StreamSelectors.usesPosition(call.selector(), topic)) {
             throw new Refused(ErrorCode.INVALID_SELECTOR, StreamSelectors.NO_POSITION);
-        }
-        Optional<String> unstorable = DurableSelectors.problemAt(journal.level(), call.selector());
-        if (unstorable.isPresent()) {
-            throw new Refused(ErrorCode.INVALID_SELECTOR, unstorable.get());
         }
         return false;
     }

@@ -5,7 +5,6 @@ import io.corduroy.broker.attachment.Refused;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.port.Effects;
 import io.corduroy.broker.port.Forwarder;
-import io.corduroy.broker.record.Feature;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.Subscription;
@@ -108,7 +107,6 @@ final class Unsubscriptions {
                 : ShareLayout.partitionsIn(topic.settings().layout()).size() > 1;
         return subscription.isDurable()
                 && !client.instance.isInternal()
-                && Feature.ATOMIC_OPERATIONS.isAt(journal.level())
                 && shell.forwarder().isPresent()
                 && (hasShares || StepVerbs.isDeep(subscription));
     }

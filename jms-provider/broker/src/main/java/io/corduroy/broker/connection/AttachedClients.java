@@ -9,7 +9,6 @@ import io.corduroy.broker.journal.PartitionContext;
 import io.corduroy.broker.port.ClientIdentity;
 import io.corduroy.broker.port.Effects;
 import io.corduroy.broker.port.PartitionSettings;
-import io.corduroy.broker.record.Feature;
 import io.corduroy.broker.state.Client;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.NumberMap;
@@ -275,8 +274,7 @@ public final class AttachedClients {
         if (promised != null) {
             promised.promiseUser(client.info.user());
         }
-        if (Feature.AUTHORIZATION.isAt(journal.level())
-                && !client.info.user().equals(durable == null ? "" : durable.user())) {
+        if (!client.info.user().equals(durable == null ? "" : durable.user())) {
             journal.appendLingering(journal.write.clientOwner(client.instance, client.info.user()));
         }
         AttachedClient.LinkSide link = client.link;

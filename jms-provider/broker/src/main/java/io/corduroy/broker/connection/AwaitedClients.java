@@ -89,11 +89,8 @@ public final class AwaitedClients {
         }
         state.transactions().forEach(this::awaitOutcome);
         if (state.dispatchHistory().isEpochEnding()) {
-            boolean mayCount = Feature.HANDOVER_COUNTS.isAt(journal.level());
-            state.subscriptions().forEach(subscription -> noteExactMarks(subscription, !mayCount));
-            if (mayCount) {
-                state.transactions().forEach(this::noteUndecided);
-            }
+            state.subscriptions().forEach(this::noteExactMarks);
+            state.transactions().forEach(this::noteUndecided);
         }
         bySubscription.forEach(this::finishIfComplete);
     }
@@ -116,8 +113,8 @@ public final class AwaitedClients {
         return waiting;
     }
 
-    private void noteExactMarks(Subscription subscription, boolean coversAssigned) {
-        List<Mark> marks = exactMarks(subscription, coversAssigned);
+    private void noteExactMarks(Subscription subscription) {
+        List<Mark> marks = exactMarks(subscription, false);
         if (!marks.isEmpty()) {
             waiting(subscription).exactMarks.addAll(marks);
             dispatcher.of(subscription).expectLowerMarks();
@@ -258,11 +255,7 @@ public final class AwaitedClients {
 
     private void unregisterIdle(AttachedClient client) {
         Client durable = client.client;
-        if (durable == null
-                || !Feature.HANDOVER_COUNTS.isAt(journal.level())
-                || !mayRecord()
-                || contains(durable)
-                || (client.reattached && client.resuming)) {
+        if (durable == null || !mayRecord() || contains(durable) || (client.reattached && client.resuming)) {
             return;
         }
         Set<Long> used = new HashSet<>();
@@ -327,8 +320,6 @@ public final class AwaitedClients {
     }
 
     private boolean mayRecord() {
-        return Feature.DISPATCH_HISTORY.isAt(journal.level())
-                && !journal.isWaitingForSpace()
-                && !journal.isReserveLow();
+        return !journal.isWaitingForSpace() && !journal.isReserveLow();
     }
 }

@@ -11,9 +11,7 @@ import io.corduroy.broker.delivery.DelayedOrder;
 import io.corduroy.broker.delivery.RedeliveryPolicy;
 import io.corduroy.broker.delivery.SessionName;
 import io.corduroy.broker.delivery.SubscriptionDelivery;
-import io.corduroy.broker.destination.DurableSelectors;
 import io.corduroy.broker.journal.Journal;
-import io.corduroy.broker.record.Feature;
 import io.corduroy.broker.record.ReplayRecords;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.OperationState;
@@ -97,7 +95,7 @@ public final class Subscriptions {
                     ErrorCode.NOT_AUTHORIZED, "temporary " + destination.name() + " belongs to another connection");
         }
         Selector selector = parse(command.selector(), destination);
-        requireStorable(spec, selector);
+        requireUnreserved(spec);
         ConsumerOptions options = new ConsumerOptions(command.redelivery());
         boolean extending = options.extendsWildcard();
         boolean reopens = options.reopens() || !command.held().isEmpty();
@@ -172,17 +170,9 @@ public final class Subscriptions {
         return destination;
     }
 
-    private void requireStorable(SubscriptionSpec spec, @Nullable Selector selector) throws Refused {
+    private static void requireUnreserved(SubscriptionSpec spec) throws Refused {
         if (spec.clientId().equals(Binding.CLIENT_ID)) {
             throw Refused.invalid("the client ID " + Binding.CLIENT_ID + " is reserved for \"corduroy topic bind\"");
-        }
-        Optional<String> unstorable = DurableSelectors.problemAt(journal.level(), selector);
-        if (spec.kind().isDurable() && unstorable.isPresent()) {
-            throw new Refused(ErrorCode.INVALID_SELECTOR, unstorable.get());
-        }
-        if (!Feature.VIRTUAL_TOPICS.isAt(journal.level())
-                && VirtualQueue.boundBy(spec).isPresent()) {
-            throw new Refused(ErrorCode.UNSUPPORTED_VERSION, Feature.VIRTUAL_TOPICS.required());
         }
     }
 
@@ -300,9 +290,7 @@ public final class Subscriptions {
     }
 
     private void recordOwner(AttachedClient client, SubscriptionSpec spec) {
-        if (!client.info.user().isEmpty()
-                && Feature.AUTHORIZATION.isAt(journal.level())
-                && VirtualQueue.boundBy(spec).isEmpty()) {
+        if (!client.info.user().isEmpty() && VirtualQueue.boundBy(spec).isEmpty()) {
             journal.append(journal.write.subscriptionOwner(spec.clientId(), spec.name(), client.info.user()));
         }
     }

@@ -47,7 +47,7 @@ public final class DeadLetterRouter {
         return new DestinationName(DestinationName.Kind.QUEUE, name);
     }
 
-    /** Below cluster level 2 a message cannot leave its partition, so NAME.n stands in for a queue elsewhere. */
+    /** Without a forwarder a message cannot leave its partition, so NAME.n stands in for a queue elsewhere. */
     private DestinationName localQueue(Subscription from, String named) {
         if (outboxes.canForward() && needsOwnOrigin(from.destination())) {
             return outboxes.openFrom(from.destination().name(), queue(named));

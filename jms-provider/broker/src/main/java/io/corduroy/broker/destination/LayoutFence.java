@@ -4,7 +4,6 @@ import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.port.Effects;
 import io.corduroy.broker.record.ClusterLevel;
-import io.corduroy.broker.record.Feature;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.protocol.ClientInstanceId;
@@ -28,13 +27,11 @@ import org.jspecify.annotations.Nullable;
  * <p>A change of the partition count announces itself, deletes the empty queue partitions and replaces the home. A
  * queue partition is created only after the home has confirmed the client's count. If the confirmation precedes the
  * announcement, the change finds that partition; if it follows, it cancels the change; after the replacement it fails.
- * Reading the home announces a deletion, as every release reads it first. This state is volatile: a new leader rejects
+ * Reading the home announces a deletion, as every client reads it first. This state is volatile: a new leader rejects
  * the change.
- *
- * <p>Below cluster level 2, a home that an older release leads cannot be asked, and the client's count is trusted.
  */
 public final class LayoutFence {
-    /** Sends to an unknown ID are rejected, which makes clients of every protocol version resolve the queue again. */
+    /** Sends to an unknown ID are rejected, which makes a client resolve the queue again. */
     private static final int UNKNOWN_ID = Integer.MAX_VALUE;
 
     private static final int RETRY_MS = 500;
@@ -98,9 +95,7 @@ public final class LayoutFence {
             Consumer<Map<String, String>> open) {
         if (!needsConfirmation(command)) {
             Destination opened = state.destination(command.destination());
-            if (opened != null
-                    && (!Feature.FORWARDING.isAt(journal.level())
-                            || shell.forwarder().isEmpty())) {
+            if (opened != null && shell.forwarder().isEmpty()) {
                 cancelDeletions(opened); // the client may create a queue partition without a confirmation
             }
             open.accept(command.settings());
@@ -133,14 +128,7 @@ public final class LayoutFence {
         }
         Destination share = state.destination(command.destination());
         return (share == null || !isSameLayout(share.settings().toMap(), command.settings()))
-                && canConfirm(command.destination());
-    }
-
-    private boolean canConfirm(DestinationName share) {
-        return shell.forwarder()
-                .filter(forwarder -> Feature.FORWARDING.isAt(journal.level())
-                        || forwarder.canConfirmOn(placement.partitionOf(share.withShare(0))))
-                .isPresent();
+                && shell.forwarder().isPresent();
     }
 
     /** An explicit layout keeps its ID when it is widened. */
@@ -172,11 +160,6 @@ public final class LayoutFence {
         Destination share = state.destination(command.destination());
         if (!opening.link.isOpen()) {
             openings.remove(opening);
-            return;
-        }
-        if (!canConfirm(command.destination())) { // an older release has taken the home over
-            openings.remove(opening);
-            opening.open.accept(command.settings());
             return;
         }
         if (opening.ofHome.isEmpty() || opening.overtaken || share != opening.shareWhenAsked) {

@@ -5,7 +5,6 @@ import io.corduroy.broker.journal.PartitionContext;
 import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.port.Effects;
-import io.corduroy.broker.record.Feature;
 import io.corduroy.broker.record.MoveReason;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.Origins;
@@ -86,7 +85,7 @@ public final class Outboxes {
     }
 
     public boolean canForward() {
-        return Feature.FORWARDING.isAt(journal.level()) && shell.forwarder().isPresent();
+        return shell.forwarder().isPresent();
     }
 
     /** The queue on this partition that takes messages for a target: the target itself if it can, else its outbox. */

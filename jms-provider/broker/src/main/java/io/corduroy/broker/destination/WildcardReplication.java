@@ -3,7 +3,6 @@ package io.corduroy.broker.destination;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.port.Effects;
 import io.corduroy.broker.record.ClusterLevel;
-import io.corduroy.broker.record.Feature;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.Subscription;
@@ -58,7 +57,7 @@ public final class WildcardReplication {
 
     /** Called at the end of each of the leader's turns. */
     public void run() {
-        if (partition != ORIGIN || !Feature.WILDCARDS.isAt(journal.level())) {
+        if (partition != ORIGIN) {
             return;
         }
         for (int added = shell.partitionCount() + 1; added <= shell.createdPartitionCount(); added++) {
@@ -115,9 +114,7 @@ public final class WildcardReplication {
             return;
         }
         SubscriptionCopy copy = content.get();
-        if (!Feature.WILDCARDS.isAt(journal.level())
-                || ClusterLevel.problemOf(copy.settings().toMap(), journal.level())
-                        .isPresent()) {
+        if (ClusterLevel.problemOf(copy.settings().toMap(), journal.level()).isPresent()) {
             return; // partition 1 repeats the copy until this log has recorded its level
         }
         boolean outdated =

@@ -2,7 +2,6 @@ package io.corduroy.broker.destination;
 
 import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.journal.Journal;
-import io.corduroy.broker.record.Feature;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.protocol.DestinationName;
@@ -63,10 +62,6 @@ public final class WildcardTopics {
         String user = client.info.user();
         DestinationName name = command.destination();
         long requestId = command.requestId();
-        if (!Feature.WILDCARDS.isAt(journal.level())) {
-            link.failed(requestId, ErrorCode.UNSUPPORTED_VERSION, Feature.WILDCARDS.required());
-            return;
-        }
         if (TopicPattern.of(name).isEmpty()) {
             link.failed(requestId, ErrorCode.INVALID_ARGUMENT, name + " has an invalid pattern");
             return;
@@ -117,7 +112,7 @@ public final class WildcardTopics {
 
     /** Called on every turn. A topic that an operator has altered is kept. */
     public void sweep() {
-        if (journal.nowMs() < nextSweepMs || !Feature.WILDCARDS.isAt(journal.level())) {
+        if (journal.nowMs() < nextSweepMs) {
             return;
         }
         nextSweepMs = journal.nowMs() + IDLE_MS;

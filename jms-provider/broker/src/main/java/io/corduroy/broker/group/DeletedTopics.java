@@ -2,7 +2,6 @@ package io.corduroy.broker.group;
 
 import io.corduroy.broker.destination.Placement;
 import io.corduroy.broker.journal.Journal;
-import io.corduroy.broker.record.Feature;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.tuning.Threshold;
 import java.util.ArrayList;
@@ -94,7 +93,7 @@ public final class DeletedTopics {
                             from, Math.min(topics.size(), from + state.tuning().get(Threshold.TOPICS_PER_NOTICE))));
             if (to == placement.partition()) {
                 onNotice(to, notice);
-            } else if (Feature.OFFSET_REMOVAL.isAt(journal.level())) {
+            } else {
                 sender.send(to, notice);
             }
         }

@@ -157,7 +157,7 @@ final class Group {
         List<GroupOffset> all = new ArrayList<>(context.pendingOffsets(name));
         all.addAll(changed);
         return context.admits(
-                this, offsets.encodedBytes() + growth(all), heapBytesOf(offsets.with(all)) - heapBytesOf(offsets));
+                this, offsets.encodedBytes() + growth(all), offsets.with(all).heapBytes() - offsets.heapBytes());
     }
 
     /** The most that the offsets grow if any of the given ones are committed. */
@@ -253,11 +253,7 @@ final class Group {
     }
 
     long heapBytes() {
-        return FIXED_HEAP_BYTES + 3L * name.length() + UNPACKED_WEIGHT * membership.bytes() + heapBytesOf(offsets);
-    }
-
-    private long heapBytesOf(PackedOffsets some) {
-        return context.packsOffsets() ? some.heapBytes() : (long) UNPACKED_WEIGHT * some.encodedBytes();
+        return FIXED_HEAP_BYTES + 3L * name.length() + UNPACKED_WEIGHT * membership.bytes() + offsets.heapBytes();
     }
 
     /** The topics that it has offsets for, possibly repeated. */

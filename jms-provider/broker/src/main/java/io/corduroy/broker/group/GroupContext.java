@@ -29,9 +29,6 @@ interface GroupContext {
     /** Whether the remaining space is kept for records that free some. */
     boolean isDiskFull();
 
-    /** Whether every replica packs offsets, so that they count at that size. */
-    boolean packsOffsets();
-
     /**
      * Whether the members, or the offsets, of a group may grow.
      *

@@ -7,7 +7,6 @@ import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.destination.Placement;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.journal.PartitionContext;
-import io.corduroy.broker.record.Feature;
 import io.corduroy.broker.state.AccessState;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.kafka.PackedOffsets;
@@ -92,17 +91,10 @@ public final class GroupCoordinator {
             link.failed(requestId, ErrorCode.INVALID_ARGUMENT, String.valueOf(e.getMessage()));
             return;
         }
-        Feature needed = request.operation() == Operation.CONSUMER_HEARTBEAT
-                ? Feature.CONSUMER_PROTOCOL
-                : Feature.CONSUMER_GROUPS;
-        if (!needed.isAt(journal.level())) {
-            link.failed(requestId, ErrorCode.UNSUPPORTED_VERSION, needed.required());
-            return;
-        }
         Permissions user = client.access.permissions(state);
         onRequest(
                 client,
-                forLevel(request),
+                request,
                 response -> journal.whenApplied(() -> link.send(new ServerFrame.GroupReply(
                         partition, requestId, GroupWriter.encode(visiblePart(user, response))))));
         Group group = groups.get(request.group());
@@ -117,15 +109,6 @@ public final class GroupCoordinator {
                 response.memberId(),
                 response.groups().stream()
                         .map(group -> GroupRules.visiblePart(user, group))
-                        .toList());
-    }
-
-    /** Leader epochs of offsets are advisory, and cannot be recorded below level 3. */
-    private GroupRequest forLevel(GroupRequest request) {
-        return Feature.OFFSET_EPOCHS.isAt(journal.level())
-                ? request
-                : request.withOffsets(request.offsets().stream()
-                        .map(GroupOffset::withoutEpoch)
                         .toList());
     }
 
@@ -406,11 +389,6 @@ public final class GroupCoordinator {
         @Override
         public boolean isDiskFull() {
             return journal.isReserveLow();
-        }
-
-        @Override
-        public boolean packsOffsets() {
-            return Feature.PACKED_KAFKA_STATE.isAt(journal.level());
         }
 
         @Override

@@ -1,7 +1,6 @@
 package io.corduroy.broker.group;
 
 import io.corduroy.broker.journal.Journal;
-import io.corduroy.broker.record.Feature;
 import io.corduroy.broker.record.GroupRecord;
 import io.corduroy.broker.state.kafka.UserShares;
 import java.util.Collection;
@@ -84,9 +83,7 @@ final class GroupTable {
         if (unowned && user != UserShares.ANONYMOUS) {
             charge(group, 0);
             group.owner = user;
-            if (Feature.PACKED_KAFKA_STATE.isAt(journal.level())) {
-                journal.append(GroupRecord.owner(group.name, user));
-            }
+            journal.append(GroupRecord.owner(group.name, user));
         }
         keep(group);
     }

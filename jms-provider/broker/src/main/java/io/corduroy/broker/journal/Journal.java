@@ -6,7 +6,6 @@ import io.corduroy.broker.port.LogKind;
 import io.corduroy.broker.port.PartitionSettings;
 import io.corduroy.broker.port.ReplicaView;
 import io.corduroy.broker.record.ClusterLevel;
-import io.corduroy.broker.record.Feature;
 import io.corduroy.broker.record.KafkaBatchRecord;
 import io.corduroy.broker.record.MessageRecord;
 import io.corduroy.broker.record.RecordType;
@@ -274,7 +273,7 @@ public final class Journal {
     }
 
     private void createPlaced(DestinationName name, long owner, Map<String, String> recorded) {
-        boolean movable = NewLayouts.isMovable(name, recorded, level(), shell);
+        boolean movable = NewLayouts.isMovable(name, recorded, shell);
         withLayout(name, recorded);
         if (owner != 0) {
             appendTemporary(write.destinationCreated(name, owner, recorded));
@@ -290,10 +289,8 @@ public final class Journal {
     /** Puts the layout of a new destination into its settings, and returns them. */
     public Map<String, String> withLayout(DestinationName name, Map<String, String> settings) {
         // A stream's destination ID is assigned, and put into its layout ID, when the record is applied.
-        boolean stream =
-                Feature.STREAM_IDS.isAt(level()) && "true".equals(settings.get(DestinationSetting.STREAM.key()));
-        NewLayouts.resolve(
-                name, settings, level(), shell, stream ? ShareLayout.idWithHome(wallClockMs, 0) : newLayoutId());
+        boolean stream = "true".equals(settings.get(DestinationSetting.STREAM.key()));
+        NewLayouts.resolve(name, settings, shell, stream ? ShareLayout.idWithHome(wallClockMs, 0) : newLayoutId());
         return settings;
     }
 
@@ -309,17 +306,12 @@ public final class Journal {
 
     /** Whether a destination that is missing now may have an explicit layout when the next record is applied. */
     public boolean mayGetLayout(DestinationName name) {
-        return unappliedLayouts > 0 || !configured(name).layout().isEmpty();
+        DestinationSettings configured = configured(name);
+        return unappliedLayouts > 0 || !configured.layout().isEmpty() || configured.partitions() > shell.hashModulus();
     }
 
     /** Creates a queue or stream partition here, with the settings from its home partition. */
     public void createShare(DestinationName name, DestinationSettings ofHome) throws InvalidArgumentException {
-        if (ofHome.paused() && !Feature.PAUSING.isAt(level())) {
-            throw new InvalidArgumentException(Feature.PAUSING.required());
-        }
-        if ((ofHome.stream() || !ofHome.layout().isEmpty()) && !Feature.LAYOUTS.isAt(level())) {
-            throw new InvalidArgumentException(Feature.LAYOUTS.required());
-        }
         Map<String, String> settings = ofHome.differencesFrom(DestinationSettings.DEFAULTS);
         Optional<String> problem = ClusterLevel.problemOf(settings, level());
         if (problem.isPresent()) {
@@ -385,7 +377,7 @@ public final class Journal {
         reserve(KafkaBatchRecord.INDEX + record.count(), record.logBytes());
         append(first, durability);
         appendReserved(record.head(), record.kafkaBatch());
-        log.appendEmpty(record.count() - 1, Feature.LARGE_KAFKA_BATCHES.isAt(level()));
+        log.appendEmpty(record.count() - 1, true);
         appendedRecords += record.count() - 1;
         log.sealForRead();
     }

@@ -2,7 +2,6 @@ package io.corduroy.broker.journal;
 
 import io.corduroy.broker.journal.KeptHeaders.Header;
 import io.corduroy.broker.port.LogKind;
-import io.corduroy.broker.record.Feature;
 import io.corduroy.broker.record.MessageRecord;
 import io.corduroy.broker.record.RelocatedRecord;
 import io.corduroy.broker.schedule.DelayedMessage;
@@ -24,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Copies messages into the log batch of the commit or DUE record that is appended next. Replicas evaluate selectors only on the batch
  * that they are applying, so any other message enters every subscription of its topic. Leaving one out is therefore costly, but
- * correct. From cluster level 8 only the header is copied, and consumers read the message where it is. See
+ * correct. Only the header is copied, and consumers read the message where it is. See
  * {@code decisions/0045-selector-sweep.md}.
  */
 public final class MessageCopies {
@@ -43,8 +42,7 @@ public final class MessageCopies {
     private final KeptHeaders kept;
     private int copiedBytes;
 
-    private record Copy(
-            int holder, long owner, int part, long item, long address, ByteBuffer record, long baseTimestampMs) {}
+    private record Copy(long address, ByteBuffer record, long baseTimestampMs) {}
 
     MessageCopies(PartitionLog log, PartitionState state, Journal journal) {
         this.log = log;
@@ -56,7 +54,6 @@ public final class MessageCopies {
     /** Whether a message for a destination is worth a copy, and the disk has room for one. */
     public boolean isWanted(Destination destination, long recordBytes) {
         return !destination.isQueue()
-                && Feature.SELECTOR_LOOKUP.isAt(journal.level())
                 && state.routes().isSelective(destination)
                 && recordBytes <= BYTES_PER_SUBSCRIPTION * state.routes().subscriptionCount(destination)
                 && hasRoom()
@@ -67,10 +64,7 @@ public final class MessageCopies {
     /** Headers are small, so a log that is only busy takes them. Without them, it would get more work. */
     private boolean hasRoom() {
         Admission admission = log.admission();
-        return admission == Admission.OPEN
-                || (admission == Admission.BUSY
-                        && Feature.HEADER_COPIES.isAt(journal.level())
-                        && log.usableBytes() > copiedBytes);
+        return admission == Admission.OPEN || (admission == Admission.BUSY && log.usableBytes() > copiedBytes);
     }
 
     /** The position of the batch that holds the last record, if a commit would still fit into it; otherwise −1. */
@@ -83,10 +77,7 @@ public final class MessageCopies {
     void onSent(Send send, long transaction, long address, ByteBuffer head, long baseTimestampMs) {
         Destination destination = state.destination(send.destinationId());
         ByteBuffer message = send.message();
-        if (destination != null
-                && send.deliveryDelayMs() == 0
-                && Feature.HEADER_COPIES.isAt(journal.level())
-                && isWanted(destination, message.remaining())) {
+        if (destination != null && send.deliveryDelayMs() == 0 && isWanted(destination, message.remaining())) {
             ByteBuffer header =
                     message.slice(message.position(), EncodedMessage.of(message).headerBytes());
             ByteBuffer record = ByteBuffer.allocate(head.remaining() + header.remaining());
@@ -105,33 +96,19 @@ public final class MessageCopies {
                     .visitUndelayedSends(
                             transaction,
                             this::isWanted,
-                            (holder, owner, part, item, position, index) -> add(
-                                    holder,
-                                    owner,
-                                    part,
-                                    item,
-                                    position,
-                                    index,
-                                    headers.get(RelocatedRecord.address(position, index))));
+                            (holder, owner, part, item, position, index) ->
+                                    add(position, index, headers.get(RelocatedRecord.address(position, index))));
         }
         append();
     }
 
     /** Copies a delayed message, if it is cached. */
     public void appendForRelease(DelayedMessage message) {
-        add(
-                RelocatedRecord.SCHEDULED,
-                message.destination(),
-                message.lane(),
-                message.address(),
-                message.position(),
-                message.recordIndex(),
-                null);
+        add(message.position(), message.recordIndex(), null);
         append();
     }
 
-    private void add(
-            int holder, long owner, int part, long item, long position, int recordIndex, @Nullable Header known) {
+    private void add(long position, int recordIndex, @Nullable Header known) {
         Header found = known == null ? fromCache(position, recordIndex) : known;
         if (found == null || copies.size() == state.tuning().get(Threshold.MAX_COPIES)) {
             return;
@@ -139,12 +116,11 @@ public final class MessageCopies {
         int bytes = FRAMING_BYTES + found.record().remaining();
         if (copiedBytes + bytes + DECISION_BYTES <= log.config().maxRecordBytes()) {
             long address = RelocatedRecord.address(position, recordIndex);
-            copies.add(new Copy(holder, owner, part, item, address, found.record(), found.baseTimestampMs()));
+            copies.add(new Copy(address, found.record(), found.baseTimestampMs()));
             copiedBytes += bytes;
         }
     }
 
-    /** Below cluster level 8, the result includes the body. */
     private @Nullable Header fromCache(long position, int recordIndex) {
         RecordBatch batch = log.cached(position);
         if (batch == null) {
@@ -152,7 +128,7 @@ public final class MessageCopies {
         }
         ByteBuffer record = batch.record(recordIndex);
         long baseMs = batch.baseTimestampMs() + RelocatedRecord.skipHead(record);
-        return new Header(Feature.HEADER_COPIES.isAt(journal.level()) ? withoutBody(record) : record, baseMs);
+        return new Header(withoutBody(record), baseMs);
     }
 
     private static ByteBuffer withoutBody(ByteBuffer record) {
@@ -170,19 +146,7 @@ public final class MessageCopies {
         try {
             journal.reserve(copies.size() + 1, copiedBytes + DECISION_BYTES);
             for (Copy each : copies) {
-                if (Feature.HEADER_COPIES.isAt(journal.level())) {
-                    journal.appendLingering(
-                            journal.write.headerCopied(each.address, each.baseTimestampMs, each.record));
-                } else {
-                    journal.appendRelocated(
-                            LogKind.DURABLE,
-                            each.holder,
-                            each.owner,
-                            each.part,
-                            each.item,
-                            each.record,
-                            each.baseTimestampMs);
-                }
+                journal.appendLingering(journal.write.headerCopied(each.address, each.baseTimestampMs, each.record));
             }
         } catch (LogFullException e) {
             // The messages stay where they are.

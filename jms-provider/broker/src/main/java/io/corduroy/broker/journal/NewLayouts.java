@@ -1,7 +1,6 @@
 package io.corduroy.broker.journal;
 
 import io.corduroy.broker.port.Effects;
-import io.corduroy.broker.record.Feature;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.MetadataImage;
@@ -24,7 +23,7 @@ final class NewLayouts {
     private NewLayouts() {}
 
     /** Replaces the requested count and layout in the settings by those to record. */
-    static void resolve(DestinationName name, Map<String, String> settings, int level, Effects shell, String id) {
+    static void resolve(DestinationName name, Map<String, String> settings, Effects shell, String id) {
         boolean stream = "true".equals(settings.get(DestinationSetting.STREAM.key()));
         boolean divisible = stream
                 || (name.kind() == DestinationName.Kind.QUEUE
@@ -34,32 +33,30 @@ final class NewLayouts {
         }
         String requested = ShareLayout.textIn(settings);
         settings.remove(LAYOUT);
-        if (requested.equals(ShareLayout.GATHERED) && !stream && needsGathering(name, level, shell)) {
+        if (requested.equals(ShareLayout.GATHERED) && !stream && needsGathering(name, shell)) {
             settings.put(LAYOUT, ShareLayout.OF_GATHERED.text());
             return;
         }
-        if (requested.equals(ShareLayout.GATHERED) || requested.equals(ShareLayout.HASHED)) {
+        boolean hashed = requested.equals(ShareLayout.HASHED);
+        if (requested.equals(ShareLayout.GATHERED) || hashed) {
             requested = "";
         }
         int count = Integer.parseInt(settings.getOrDefault(PARTITIONS, "1").strip());
-        int maxCount = stream && Feature.WIDE_STREAMS.isAt(level) ? ShareLayout.MAX_SHARES : Spread.MOST;
+        int maxCount = stream ? ShareLayout.MAX_SHARES : Spread.MOST;
         if (count > maxCount) {
-            LOG.warn("{} gets {} of its {} partitions; more are for streams at cluster level 3", name, maxCount, count);
+            LOG.warn("{} gets {} of its {} partitions; more are for streams", name, maxCount, count);
             count = maxCount;
             settings.put(PARTITIONS, String.valueOf(count));
         }
-        if (requested.isEmpty() && !stream && count > shell.hashModulus()) {
+        if (hashed && !stream && count > shell.hashModulus()) {
             LOG.warn(
-                    "{} gets {} of its {} partitions, one per original log; for all of them, create it with layout=even at cluster level 2",
+                    "{} gets {} of its {} partitions, one per original log; for all of them, remove layout=hashed",
                     name,
                     shell.hashModulus(),
                     count);
         }
-        if (name.kind().isTemporary() || (requested.isEmpty() && !(stream && count > 1))) {
-            return;
-        }
-        if (!Feature.LAYOUTS.isAt(level)) {
-            LOG.warn("{} is placed by the hash of its name: {}", name, Feature.LAYOUTS.required());
+        boolean needsLayout = stream ? count > 1 : !hashed && count > shell.hashModulus();
+        if (name.kind().isTemporary() || (requested.isEmpty() && !needsLayout)) {
             return;
         }
         List<Integer> candidates = candidates(name, requested, count, shell);
@@ -75,16 +72,15 @@ final class NewLayouts {
     }
 
     /** Whether a new destination is a topic that is placed by its name only until a pattern needs it elsewhere. */
-    static boolean isMovable(DestinationName name, Map<String, String> requested, int level, Effects shell) {
+    static boolean isMovable(DestinationName name, Map<String, String> requested, Effects shell) {
         return ShareLayout.textIn(requested).isEmpty()
                 && !"true".equals(requested.get(DestinationSetting.STREAM.key()))
-                && needsGathering(name, level, shell);
+                && needsGathering(name, shell);
     }
 
     /** A topic whose name hashes to the right partition needs no layout. */
-    private static boolean needsGathering(DestinationName name, int level, Effects shell) {
+    private static boolean needsGathering(DestinationName name, Effects shell) {
         return name.kind() == DestinationName.Kind.TOPIC
-                && Feature.GATHERING.isAt(level)
                 && shell.forwarder().isPresent()
                 && shell.partitionOf(name) != ShareLayout.GATHERING_PARTITION;
     }

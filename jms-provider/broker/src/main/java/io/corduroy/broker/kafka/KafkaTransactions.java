@@ -9,7 +9,6 @@ import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.journal.PartitionContext;
 import io.corduroy.broker.limit.MemoryLimits;
 import io.corduroy.broker.port.Effects;
-import io.corduroy.broker.record.Feature;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.TransactionalIds;
@@ -93,10 +92,6 @@ public final class KafkaTransactions {
     public void onCall(AttachedClient client, ClientFrame.TransactionCall call) {
         AttachedClient.LinkSide link = client.link;
         long requestId = call.requestId();
-        if (!Feature.KAFKA_TRANSACTIONS.isAt(journal.level())) {
-            link.failed(requestId, ErrorCode.UNSUPPORTED_VERSION, Feature.KAFKA_TRANSACTIONS.required());
-            return;
-        }
         if (call.request().remaining() > MAX_REQUEST_BYTES) {
             link.failed(
                     requestId,
@@ -253,15 +248,13 @@ public final class KafkaTransactions {
 
     // Steps and time
 
-    /** Handles a step from a log partition. Until this log has level 3 it is dropped, and its sender repeats it. */
+    /** Handles a step from a log partition. */
     public void onStep(int from, TransactionStep step) {
-        if (Feature.KAFKA_TRANSACTIONS.isAt(journal.level())) {
-            switch (step.kind()) {
-                case JOIN -> participant.onJoin(from, step);
-                case COMMIT, ABORT -> participant.onOutcome(from, step);
-                case JOINED, ENDED -> coordinator.onConfirmed(from, step);
-                case ASK -> coordinator.onAsked(from, step);
-            }
+        switch (step.kind()) {
+            case JOIN -> participant.onJoin(from, step);
+            case COMMIT, ABORT -> participant.onOutcome(from, step);
+            case JOINED, ENDED -> coordinator.onConfirmed(from, step);
+            case ASK -> coordinator.onAsked(from, step);
         }
     }
 

@@ -11,11 +11,7 @@ enum Limit {
             "non-persistent and non-durable backlogs",
             "consume them, close the subscriber, or set a limit with the overflow policy drop-oldest"),
     TRANSACTIONS(1, 0, "open transactions", "commit in smaller transactions"),
-    DELAYED(
-            1,
-            0,
-            "delayed messages",
-            "wait until some are due (only PERSISTENT ones are paged to disk, from cluster level 2)"),
+    DELAYED(1, 0, "delayed messages", "wait until some are due (only PERSISTENT ones are paged to disk)"),
     DUPLICATE_IDS(1, 0, "duplicate IDs", "lower the duplicate-ids setting of destinations");
 
     private final int sixteenths;

@@ -3,7 +3,6 @@ package io.corduroy.broker.limit;
 import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.limit.MemoryPool.Admits;
-import io.corduroy.broker.record.Feature;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.Footprint;
 import io.corduroy.broker.state.Footprint.Usage;
@@ -34,8 +33,6 @@ public final class MemoryLimits {
 
     /** A transaction, destination or connection with fewer messages or consumers than this may use a pool's reserve. */
     private static final int SMALL = 100;
-    /** State version 1 holds a transaction in one checkpoint entry of at most 16 MiB. */
-    private static final int MAX_LEVEL_1_SENDS = 500_000;
 
     private static final int ENTRY_BYTES = 16;
     private static final int CHUNK_BYTES = 300;
@@ -149,16 +146,10 @@ public final class MemoryLimits {
         if (refusal == null && send.deliveryDelayMs() > 0) {
             refusal = admit(Limit.DELAYED, ENTRY_BYTES, mayUseReserve || destination.scheduledCount() < SMALL);
         }
-        if (refusal == null
-                && hasDuplicateId
-                && !Feature.DUPLICATE_ID_LIMIT.isAt(state.level())
-                && footprint.growsWithDuplicateId(destination, laneNumber)) {
-            refusal = admit(Limit.DUPLICATE_IDS, Footprint.DUPLICATE_ID_BYTES, true);
-        }
         return refusal == null && send.transaction() != 0 ? admitToTransaction(sendsBefore, hasDuplicateId) : refusal;
     }
 
-    /** How many duplicate IDs fit. From cluster level 4, further ones displace the oldest. */
+    /** How many duplicate IDs fit. Further ones displace the oldest. */
     public int duplicateIdCount() {
         return (int) Math.min(Integer.MAX_VALUE, pool(Limit.DUPLICATE_IDS).limitBytes() / Footprint.DUPLICATE_ID_BYTES);
     }
@@ -242,10 +233,6 @@ public final class MemoryLimits {
     }
 
     private @Nullable String admitToTransaction(long sendsBefore, boolean hasDuplicateId) {
-        if (sendsBefore >= MAX_LEVEL_1_SENDS && !Feature.LARGE_BACKLOGS.isAt(state.level())) {
-            return "a transaction holds at most " + MAX_LEVEL_1_SENDS
-                    + " sends per partition at cluster level 1; commit in smaller transactions";
-        }
         long bytes = Footprint.sendBytes(hasDuplicateId) + (sendsBefore == 0 ? Footprint.TRANSACTION_BYTES : 0);
         return admit(Limit.TRANSACTIONS, bytes, sendsBefore < SMALL);
     }

@@ -31,9 +31,6 @@ public interface Forwarder {
     void confirmLayout(
             DestinationName name, int partition, boolean create, Consumer<Optional<Map<String, String>>> whenEnded);
 
-    /** Whether {@link #confirmLayout} works with a home on a partition. Below cluster level 2, its leader may be too old. */
-    boolean canConfirmOn(int partition);
-
     /** Reads the statistics of the fullest queue partition; empty if the queue is missing or did not respond. */
     void readFullestShare(DestinationName queue, Consumer<Optional<Map<String, String>>> whenEnded);
 

@@ -13,7 +13,7 @@ public interface ReplicaView {
 
     /** The highest cluster level that every node can read. Read on every turn; a lower value than before has no effect. */
     default int level() {
-        return ClusterLevel.L1;
+        return ClusterLevel.L8;
     }
 
     /** How far the log can grow if no quorum is without a full follower; otherwise {@link Long#MAX_VALUE}. */

@@ -1,6 +1,6 @@
 package io.corduroy.broker.record;
 
-import io.corduroy.protocol.ProtocolVersion;
+import io.corduroy.protocol.DestinationSettings;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -58,14 +58,29 @@ public final class ClusterLevel {
         };
     }
 
-    /** The level that introduced a destination setting: it came with the protocol version of the same number. */
+    /** The level that introduced a destination setting. An unlisted key belongs to the newest. */
     public static int ofSetting(String key) {
-        return key.equals(SettingOrigins.KEY) ? L7 : ProtocolVersion.ofSetting(key); // origins are in no frame
+        return switch (key) {
+            case "max-deliveries", "redelivery-delay", "redelivery-backoff", "redelivery-max-delay" -> L1;
+            case "dead-letter-queue", "expiry-queue", "exclusive", "durability", "max-messages", "max-bytes" -> L1;
+            case "retention-time", "retention-size", "duplicate-ids", "partitions" -> L1;
+            case "paused", "layout", "stream" -> L2;
+            case "redelivery-blocking", "overflow", "subscription-limits", "kafka-configs" -> L3;
+            case "compact", "compaction-lag", "tombstone-retention" -> L3;
+            case "discard-when-full" -> L4;
+            case "dead-letter-non-persistent", "delete-after-idle", "subscription-idle-time", "bound" -> L5;
+            case SettingOrigins.KEY -> L7;
+            default -> NEWEST;
+        };
     }
 
     /** Removes the settings that the level does not know, if they have their default values. */
     public static void removeNewerDefaults(Map<String, String> settings, int level) {
-        ProtocolVersion.removeNewerDefaults(settings, level);
+        DestinationSettings.DEFAULTS.toMap().forEach((key, value) -> {
+            if (ofSetting(key) > level) {
+                settings.remove(key, value);
+            }
+        });
     }
 
     /** The error text for the first setting that the level does not know, unless it has its default value. */

@@ -69,12 +69,6 @@ public final class RecordWriter {
     /** A MESSAGE record without the message's bytes. */
     public ByteBuffer messageHead(
             Send send, long transaction, boolean repeated, boolean hasDuplicateId, long baseTimestampMs) {
-        if (send.isForwarded() && !Feature.FORWARDING.isAt(level.getAsInt())) {
-            throw new IllegalStateException(Feature.FORWARDING.required("a forwarded message"));
-        }
-        if (send.isCopy() && !Feature.SHARED_MESSAGE_IDS.isAt(level.getAsInt())) {
-            throw new IllegalStateException(Feature.SHARED_MESSAGE_IDS.required());
-        }
         ByteBuffer out = room(MessageRecord.headBound(send));
         MessageRecord.putHead(out, send, transaction, repeated, hasDuplicateId, baseTimestampMs);
         return out.flip();
@@ -145,7 +139,7 @@ public final class RecordWriter {
         return numbers(RecordType.PRODUCER_OPENED, client, session);
     }
 
-    /** From cluster level 4: the producer keeps its previous number if that was skipped. */
+    /** The producer keeps its previous number if that was skipped. */
     public ByteBuffer producerOpened(long client, int session, long previous) {
         return numbers(RecordType.PRODUCER_OPENED, client, session, previous);
     }
@@ -291,7 +285,6 @@ public final class RecordWriter {
         if (releaser == 0) {
             return record;
         }
-        Feature.RELEASING_SESSIONS.require(level.getAsInt(), IllegalStateException::new);
         return ByteBuffer.allocate(record.remaining() + Long.BYTES)
                 .put(record)
                 .putLong(releaser)
@@ -378,7 +371,6 @@ public final class RecordWriter {
 
     /** Like {@link #branchPrepared}, for a transaction that is not the last of its branch. */
     public ByteBuffer branchPartlyPrepared(long transaction, long timeMs, List<Integer> others, BranchId branch) {
-        Feature.PARTLY_PREPARED_BRANCHES.require(level.getAsInt(), IllegalStateException::new);
         ByteBuffer record = branchPrepared(transaction, timeMs, others, branch);
         return ByteBuffer.allocate(record.remaining() + 1)
                 .put(record)

@@ -1,10 +1,8 @@
 package io.corduroy.broker.replay;
 
 import io.corduroy.broker.delivery.Consumers;
-import io.corduroy.broker.destination.DurableSelectors;
 import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.lane.LaneProgress;
-import io.corduroy.broker.record.Feature;
 import io.corduroy.broker.record.ReplayKind;
 import io.corduroy.broker.record.ReplayRecords;
 import io.corduroy.broker.state.Destination;
@@ -90,13 +88,6 @@ final class ReplayRequest {
     }
 
     private Optional<String> defect() {
-        if (!Feature.REPLAY.isAt(work.journal.level())) {
-            return Optional.of(Feature.REPLAY.required(kind.isFork() ? "a fork" : "a rewind"));
-        }
-        Optional<String> unstorable = DurableSelectors.problemAt(work.journal.level(), selector);
-        if (unstorable.isPresent()) {
-            return unstorable;
-        }
         if (kind == ReplayKind.REWIND && point.isEmpty()) {
             return Optional.of("a rewind needs the argument \"to\": " + ReplayPoint.FORMS);
         }

@@ -12,7 +12,6 @@ import io.corduroy.broker.port.ClientIdentity;
 import io.corduroy.broker.port.LogKind;
 import io.corduroy.broker.port.PartitionSettings;
 import io.corduroy.broker.record.BatchRecord;
-import io.corduroy.broker.record.Feature;
 import io.corduroy.broker.record.KafkaBatchRecord;
 import io.corduroy.broker.state.AccessState;
 import io.corduroy.broker.state.Destination;
@@ -47,9 +46,6 @@ import org.jspecify.annotations.Nullable;
 final class Appends {
     /** Bounds a message's length prefix and record head, without its group ID. */
     private static final int MESSAGE_OVERHEAD_BYTES = 40;
-
-    /** A node before {@link Feature#LARGE_KAFKA_BATCHES} decodes no larger batch. */
-    private static final int FORMER_MAX_EXPANDED_BYTES = 2 << 20;
 
     private static final int MIN_PRODUCERS = 1_000;
 
@@ -161,7 +157,7 @@ final class Appends {
                 append.resumes(),
                 append.transactional(),
                 AccessState.ownerOf(client.info.user()),
-                Feature.PACKED_KAFKA_STATE.isAt(journal.level()) && append.producerId() >= 0 ? maxProducerBytes : 0);
+                append.producerId() >= 0 ? maxProducerBytes : 0);
         boolean whole = keepsWhole(stream, append, contents);
         Refusal refusal = checks.refusal(
                 client,
@@ -267,9 +263,6 @@ final class Appends {
                     "producer epoch " + batch.producerEpoch() + " and sequence " + batch.baseSequence()
                             + " must be 0 or more");
         }
-        if (batch.transactional() && !Feature.KAFKA_TRANSACTIONS.isAt(journal.level())) {
-            return new Refusal(ErrorCode.UNSUPPORTED_VERSION, Feature.KAFKA_TRANSACTIONS.required());
-        }
         if (batch.count() > MessageBatch.MAX_MESSAGES || (!whole && !fitsAsMessages(contents))) {
             return new Refusal(
                     ErrorCode.MESSAGE_TOO_LARGE,
@@ -307,9 +300,6 @@ final class Appends {
     private boolean keepsWhole(Destination stream, Append append, Contents contents) {
         return append.kafkaBatch().isPresent()
                 && KafkaBatchRecord.logBytes(append.kafkaBatch().get(), contents.count) <= journal.maxRecordBytes()
-                && (append.messageBytes() <= FORMER_MAX_EXPANDED_BYTES
-                        || Feature.LARGE_KAFKA_BATCHES.isAt(journal.level()))
-                && Feature.KAFKA_BATCHES.isAt(journal.level())
                 && !(stream.settings().compacts() && fitsAsMessages(contents))
                 && !state.routes().isSelective(stream)
                 && stream.settings().kafkaConfigs().keepsBatches();
@@ -425,10 +415,7 @@ final class Appends {
     }
 
     private String tooManyProducers() {
-        String limit = Feature.PACKED_KAFKA_STATE.isAt(journal.level())
-                ? "this user's share of " + (maxProducerBytes >> 10) + " KiB for"
-                : "its limit of " + maxProducers;
-        return "partition " + partition + " has reached " + limit
-                + " active idempotent producers; reuse producers, or give the broker more heap";
+        return "partition " + partition + " has reached this user's share of " + (maxProducerBytes >> 10) + " KiB"
+                + " for active idempotent producers; reuse producers, or give the broker more heap";
     }
 }

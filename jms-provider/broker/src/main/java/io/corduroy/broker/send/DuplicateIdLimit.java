@@ -2,14 +2,12 @@ package io.corduroy.broker.send;
 
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.limit.MemoryLimits;
-import io.corduroy.broker.record.Feature;
 import io.corduroy.broker.state.PartitionState;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Records how many duplicate IDs the leader's heap holds, so that every replica forgets the same old IDs for new ones.
- * Below cluster level 4 that cannot be recorded, and the leader rejects sends at its memory limit instead.
  */
 final class DuplicateIdLimit {
     private static final Logger LOG = LoggerFactory.getLogger(DuplicateIdLimit.class);
@@ -33,9 +31,6 @@ final class DuplicateIdLimit {
 
     /** A message with a duplicate ID is about to be appended. */
     void beforeAppend() {
-        if (!Feature.DUPLICATE_ID_LIMIT.isAt(journal.level())) {
-            return;
-        }
         int limit = limits.duplicateIdCount();
         if (limit != appended) {
             appended = limit;

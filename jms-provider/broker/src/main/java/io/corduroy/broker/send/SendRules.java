@@ -3,8 +3,6 @@ package io.corduroy.broker.send;
 import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.destination.Placement;
 import io.corduroy.broker.destination.WildcardTopics;
-import io.corduroy.broker.journal.Journal;
-import io.corduroy.broker.record.Feature;
 import io.corduroy.broker.record.MessageRecord;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.protocol.ErrorCode;
@@ -16,12 +14,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The rules for a producer's send, beyond those of {@link SendChecks}. */
 final class SendRules {
-    private final Journal journal;
     private final Placement placement;
     private final LargeSends large;
 
-    SendRules(Journal journal, Placement placement, LargeSends large) {
-        this.journal = journal;
+    SendRules(Placement placement, LargeSends large) {
         this.placement = placement;
         this.large = large;
     }
@@ -58,8 +54,7 @@ final class SendRules {
     }
 
     private @Nullable Refusal ofDestination(AttachedClient client, Send send, SendKind kind, Destination destination) {
-        if (Feature.LAYOUTS.isAt(journal.level())
-                && kind != SendKind.RELAYED
+        if (kind != SendKind.RELAYED
                 && !destination.hasMovedDuring(client.client())
                 && placement.isMisrouted(destination, send.groupId())) {
             return new Refusal(
@@ -70,9 +65,6 @@ final class SendRules {
         }
         if (TopicPattern.isWildcardTopic(destination.name())) {
             return new Refusal(ErrorCode.INVALID_ARGUMENT, WildcardTopics.RESERVED);
-        }
-        if (kind.isFromOutbox() && !Feature.FORWARDING.isAt(journal.level())) {
-            return new Refusal(ErrorCode.UNSUPPORTED_VERSION, Feature.FORWARDING.required());
         }
         if (send.pieces() > 0 && destination.settings().stream()) {
             return new Refusal(

@@ -13,7 +13,6 @@ import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.journal.PartitionContext;
 import io.corduroy.broker.limit.MemoryLimits;
 import io.corduroy.broker.port.LogKind;
-import io.corduroy.broker.record.Feature;
 import io.corduroy.broker.state.Client;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.DuplicateId;
@@ -36,12 +35,9 @@ import io.corduroy.protocol.frame.ClientFrame.SendPiece;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.message.ForeignHeader;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Opens producers, and validates, deduplicates, appends and confirms their sends. */
 public final class Sends {
-    private static final Logger LOG = LoggerFactory.getLogger(Sends.class);
     private static final String REFUSED_BEFORE = "the first attempt of this send was rejected";
 
     private final int partition;
@@ -63,7 +59,6 @@ public final class Sends {
     private final BlockedProducers blocked;
     private final Overflows overflows;
     private final TrafficTable traffic;
-    private boolean warnedOfCopies;
 
     public Sends(
             PartitionContext context,
@@ -88,7 +83,7 @@ public final class Sends {
         this.duplicateIds = new DuplicateIdLimit(partition, state, journal, limits);
         this.patternGroups = new PatternGroups(partition, state, journal);
         this.large = new LargeSends(partition, context.config(), journal, clients, limits);
-        this.rules = new SendRules(journal, placement, large);
+        this.rules = new SendRules(placement, large);
         this.logs = new LogChoice(state, journal, patternGroups);
         this.confirmations = new Confirmations((progress, first, last) -> {
             AttachedClient client = clients.find(progress.producer.client().instance());
@@ -210,17 +205,6 @@ public final class Sends {
     }
 
     public void onSend(AttachedClient client, Send send) {
-        if (send.isCopy() && !Feature.SHARED_MESSAGE_IDS.isAt(journal.level())) {
-            if (!warnedOfCopies) {
-                warnedOfCopies = true;
-                LOG.warn(
-                        "each copy of a composite send gets its own JMSMessageID: partition={} reason={}",
-                        partition,
-                        Feature.SHARED_MESSAGE_IDS.required("a shared ID"));
-            }
-            onSend(client, send.withoutOrigin());
-            return;
-        }
         ForeignHeader foreign =
                 send.isForwarded() ? null : ForeignHeader.of(send.message()).orElse(null);
         Producer producer = state.producer(send.producer());

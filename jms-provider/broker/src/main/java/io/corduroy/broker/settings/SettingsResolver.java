@@ -2,9 +2,7 @@ package io.corduroy.broker.settings;
 
 import io.corduroy.broker.port.PartitionSettings;
 import io.corduroy.broker.record.ClusterLevel;
-import io.corduroy.broker.record.Feature;
 import io.corduroy.broker.record.SettingOrigins;
-import io.corduroy.protocol.Compaction;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.DestinationSettings;
@@ -105,10 +103,6 @@ public record SettingsResolver(PartitionSettings config) {
     public Map<String, String> forCreation(DestinationName name, Map<String, String> given, int level) {
         DestinationSettings configured = configured(name);
         DestinationType type = typeOf(name, given, configured);
-        if (type == DestinationType.STREAM && !Feature.STREAMS.isAt(level)) {
-            LOG.warn("{} is created as a plain topic: {}", name, Feature.STREAMS.required());
-            type = DestinationType.TOPIC;
-        }
         Map<String, String> settings = inherited(name, configured, type);
         for (DestinationSetting setting : given.isEmpty() ? new DestinationSetting[0] : DestinationSetting.values()) {
             String value = given.get(setting.key());
@@ -116,24 +110,17 @@ public record SettingsResolver(PartitionSettings config) {
                 settings.put(setting.key(), value);
             }
         }
-        if (!Feature.COMPACTION.isAt(level)
-                && Compaction.Policy.ON.key().equals(settings.get(DestinationSetting.COMPACT.key()))) {
-            // The stream is created without compaction, so retention would remove values that are meant to stay.
-            settings.put(RETENTION_TIME, "none");
-            settings.remove(DestinationSetting.RETENTION_SIZE.key());
-        }
-        removeNewer(name, settings, level);
-        if (Feature.SETTING_SOURCES.isAt(level) && !name.kind().isTemporary()) {
+        if (!name.kind().isTemporary()) {
             settings.put(SettingOrigins.KEY, SettingOrigins.ofCreation(given.keySet()));
         }
+        removeNewer(name, settings, level);
         return settings;
     }
 
     private static void removeNewer(DestinationName name, Map<String, String> settings, int level) {
         ClusterLevel.removeNewerDefaults(settings, level);
         for (String key : List.copyOf(settings.keySet())) {
-            // The layout is checked where it is chosen.
-            if (ClusterLevel.ofSetting(key) > level && !key.equals(DestinationSetting.LAYOUT.key())) {
+            if (ClusterLevel.ofSetting(key) > level) {
                 settings.remove(key);
                 LOG.warn(
                         "{} is created without {}: {}",

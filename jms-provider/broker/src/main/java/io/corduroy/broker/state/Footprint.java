@@ -214,9 +214,4 @@ public final class Footprint {
         usage.add((long) DUPLICATE_ID_BYTES * state.duplicates.count());
         return usage;
     }
-
-    /** Whether a new duplicate ID takes more memory, instead of replacing an old one. */
-    public boolean growsWithDuplicateId(Destination destination, int lane) {
-        return state.duplicates.wouldGrow(destination, lane);
-    }
 }

@@ -9,7 +9,6 @@ import io.corduroy.broker.delivery.SubscriptionDelivery;
 import io.corduroy.broker.destination.DeadLetterRouter;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.lane.LaneProgress;
-import io.corduroy.broker.record.Feature;
 import io.corduroy.broker.record.MoveReason;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.Subscription;
@@ -147,8 +146,7 @@ public final class Redelivery {
         if (!deadRanges.isEmpty()) {
             removals.remove(MoveReason.DELIVERIES_USED_UP, settings.deadLetterQueue(), subscription, deadRanges);
         }
-        long releaser =
-                !Feature.RELEASING_SESSIONS.isAt(journal.level()) ? 0 : delivery.fingerprintOf(returnedThem, session);
+        long releaser = delivery.fingerprintOf(returnedThem, session);
         byDueTime.forEach((dueMs, builder) -> release(subscription, dueMs, releaser, builder.build()));
         List<LaneRange> flagged = uncounted.build();
         flagged.forEach(subscription::flagUpTo);

@@ -6,7 +6,6 @@ import io.corduroy.broker.attachment.WorkQueue;
 import io.corduroy.broker.connection.AttachedClients;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.journal.PartitionContext;
-import io.corduroy.broker.record.Feature;
 import io.corduroy.broker.state.Branches;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.Prepared;
@@ -184,7 +183,7 @@ public final class XABranches {
         BranchId branch = command.branch();
         draft.needsFsync |= !others.isEmpty(); // their parts are recovered through this record
         journal.appendDecision(
-                command.partial() && Feature.PARTLY_PREPARED_BRANCHES.isAt(journal.level())
+                command.partial()
                         ? journal.write.branchPartlyPrepared(draft.id, journal.wallClockMs(), others, branch)
                         : journal.write.branchPrepared(draft.id, journal.wallClockMs(), others, branch),
                 draft.needsFsync);

@@ -3,7 +3,6 @@ package io.corduroy.broker.access;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.group.GroupView;
 import io.corduroy.protocol.routing.NamePattern;
@@ -43,13 +42,12 @@ class KafkaNamesTest {
 
     /** These texts are a stored format. */
     @Test
-    void storedRightsOnNamesNeedLevel4AndGiveNoneOnDestinations() {
+    void storedRightsOnNamesGiveNoneOnDestinations() {
         for (String right : List.of(
                 "use-group", "describe-group", "delete-group", "use-transactional-id", "describe-transactional-id")) {
             AccessPolicy policy = AccessPolicy.parse(1, "on\nuser:ada\t" + right + "\tshop*");
             Permissions ada = policy.permissionsOf(new Subject("ada", Set.of(), false));
 
-            assertThat(policy.level()).isEqualTo(ClusterLevel.L4);
             assertThat(Right.values())
                     .filteredOn(each -> ada.has(each, "shop-1"))
                     .extracting(Right::key)
@@ -65,7 +63,6 @@ class KafkaNamesTest {
                 AccessPolicy.parse(1, "on\nuser:ada\tconsume\t*\nuser:ada\tconsume\tgroup:g\nuser:bob\tconsume\tnews");
         Permissions bob = policy.permissionsOf(new Subject("bob", Set.of(), false));
 
-        assertThat(policy.level()).isEqualTo(ClusterLevel.L2);
         assertThat(GroupRules.denialToUse(bob, GroupView.empty("g"), GroupRules.Owner.SELF, "bob"))
                 .isEmpty();
     }

@@ -29,7 +29,6 @@ class LoginTableTest {
     @Test
     void keepsItsFormatAndStaysOutOfTheRules() throws InvalidArgumentException {
         assertThat(policy.text()).isEqualTo(STORED);
-        assertThat(policy.level()).isEqualTo(5);
         assertThat(policy.rows()).hasSize(1);
         assertThat(policy.toString()).doesNotContain("hash", "key");
         assertThat(PolicyEdits.apply(policy, AdminVerb.ACL_DISABLE.parse(Map.of()), 0)

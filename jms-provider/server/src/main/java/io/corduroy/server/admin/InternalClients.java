@@ -196,11 +196,6 @@ public final class InternalClients implements Forwarder {
     }
 
     @Override
-    public boolean canConfirmOn(int partition) {
-        return true;
-    }
-
-    @Override
     public void readFullestShare(DestinationName queue, Consumer<Optional<Map<String, String>>> whenEnded) {
         run(
                 operation -> operation.statFullestShare(queue),

@@ -49,12 +49,6 @@ record PartitionForwarder(CompletionStage<Forwarder> node, BackupHold hold, Cons
     }
 
     @Override
-    public boolean canConfirmOn(int partition) {
-        Forwarder started = node.toCompletableFuture().getNow(null);
-        return started == null || started.canConfirmOn(partition);
-    }
-
-    @Override
     public void readFullestShare(DestinationName queue, Consumer<Optional<Map<String, String>>> whenEnded) {
         request(started -> started.readFullestShare(queue, row -> onPartition.accept(() -> whenEnded.accept(row))));
     }

@@ -116,11 +116,6 @@ final class NodeClients implements Forwarder {
     }
 
     @Override
-    public boolean canConfirmOn(int partition) {
-        return true;
-    }
-
-    @Override
     public void readFullestShare(DestinationName queue, Consumer<Optional<Map<String, String>>> whenEnded) {
         operate(
                 operation -> operation.statFullestShare(queue),
