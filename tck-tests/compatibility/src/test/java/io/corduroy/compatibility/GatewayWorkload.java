@@ -84,6 +84,14 @@ final class GatewayWorkload {
     }
 
     void check(Listeners server) throws Exception {
+        checkRestored(server);
+        if (storesMembers) {
+            new KafkaGroupWorkload(name + "-kafka", new KafkaClients(server.kafka())).check();
+        }
+    }
+
+    /** A restore keeps everything but the members of groups. */
+    void checkRestored(Listeners server) throws Exception {
         if (!applies) {
             return;
         }
@@ -92,9 +100,6 @@ final class GatewayWorkload {
         KafkaClients kafka = new KafkaClients(server.kafka());
         batches.check(kafka);
         transactions.check(kafka);
-        if (storesMembers) {
-            new KafkaGroupWorkload(name + "-kafka", kafka).check();
-        }
         try (StompClient client = new StompClient(server.stomp())) {
             client.connect("1.2").subscribe("/queue/" + name);
             StompClient.Frame frame = client.read();

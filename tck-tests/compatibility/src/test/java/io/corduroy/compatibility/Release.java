@@ -56,6 +56,10 @@ enum Release {
         return level >= 4;
     }
 
+    boolean hasMirrors() {
+        return level >= 3;
+    }
+
     /** The folders of the shipped modules that its command did not contain. */
     List<String> libraries() {
         return this == FIRST

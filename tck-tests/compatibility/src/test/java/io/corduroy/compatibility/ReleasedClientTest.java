@@ -9,27 +9,80 @@ import jakarta.jms.JMSContext;
 import jakarta.jms.Message;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
-/** Connections that stay open through a restore or a silence, with a release on one side. */
+/** The previous release's client and command work with this server. Older ones are refused. */
 @Timeout(1800)
 @Tag("slow")
 final class ReleasedClientTest {
     private static final long WAIT_MS = 60_000;
+    private static final Pattern JSON_FIELD = Pattern.compile("\"[\\w.-]+\"(?=\\s*:)");
 
     private final Build current = Build.current();
 
     @TempDir
     Path directory;
 
-    @ParameterizedTest
-    @MethodSource(Release.TESTED)
-    void aReleasedBackupIsRecognizedAndTheReleasedClientGivesUp(Release release) throws Exception {
-        Build released = release.build();
+    @Test
+    void theClientsOfBothReleasesWorkWithBothServers() throws Exception {
+        Build released = Release.newest().build();
+        Workload byCurrent = new Workload("current", Release.newest());
+        Workload byReleased = new Workload("released", Release.newest());
+        try (BrokerProcess server = released.server(directory.resolve("data"))) {
+            server.start();
+            byCurrent.write(current, server.url());
+            List<String> fields = jsonFields(released, server);
+            assertThat(jsonFields(current, server)).containsAll(fields);
+            server.kill();
+
+            server.useJar(current.jar());
+            server.start();
+
+            assertThat(jsonFields(current, server)).containsAll(fields);
+            assertThat(jsonFields(released, server)).containsAll(fields);
+            byCurrent.check(released, server.url());
+            byReleased.write(released, server.url());
+            byReleased.check(current, server.url());
+            ClosingSenders.closeAtFullQueue(released, server.url(), "full");
+        }
+    }
+
+    private static List<String> jsonFields(Build command, BrokerProcess server) throws Exception {
+        String json = command.corduroy("queue", "list", "--output=json", "--url", server.url())
+                .succeeded();
+        List<String> fields = JSON_FIELD
+                .matcher(json)
+                .results()
+                .map(MatchResult::group)
+                .distinct()
+                .toList();
+        assertThat(fields).isNotEmpty();
+        return fields;
+    }
+
+    @Test
+    void theReleasedClientLogsInAndClosesUnderARateLimit() throws Exception {
+        String users = directory.resolve("users").toString();
+        String password = current.corduroy("user", "add", "shop", "--generate", "--users=" + users)
+                .succeeded()
+                .strip();
+        try (BrokerProcess server = current.server(4, directory.resolve("data"), "login.users=" + users)) {
+            server.start();
+            try (Admin admin = new Admin(current, server.url() + "?user=shop&password=" + password)) {
+                ClosingSenders.closeUnderRateLimit(Release.newest().build(), server.url(), admin, "shop", password);
+            }
+        }
+    }
+
+    @Test
+    void aReleasedBackupIsRecognizedAndTheReleasedClientGivesUp() throws Exception {
+        Build released = Release.newest().build();
         Path data = directory.resolve("data");
         try (BrokerProcess server = released.server(data);
                 BrokerProcess elsewhere = current.server(data.resolve("backups/copy"))) {
@@ -63,11 +116,10 @@ final class ReleasedClientTest {
         }
     }
 
-    @ParameterizedTest
-    @MethodSource(Release.TESTED)
+    @Test
     @Tag("full")
-    void anIdleConnectionOutlivesAShortTimeoutInBothDirections(Release release) throws Exception {
-        Build released = release.build();
+    void anIdleConnectionOutlivesAShortTimeoutInBothDirections() throws Exception {
+        Build released = Release.newest().build();
         try (BrokerProcess older = released.server(directory.resolve("older"), "listen.idle-timeout=1s");
                 BrokerProcess newer = current.server(directory.resolve("newer"), "listen.idle-timeout=1s")) {
             older.start();

@@ -16,14 +16,12 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Runs a release's command against its own server and against this one. Each line must do and print what it did, or fail without
- * deleting a message: a script goes on after status 0. A line that failed may succeed, if it removes nothing.
+ * Runs the previous release's command against its own server and against this one. Each line must do and print what it did.
  */
 @Timeout(3600)
 @Tag("slow")
@@ -96,47 +94,29 @@ final class ReleasedCommandsTest {
             "?definitions export",
             "?backup copy");
 
-    /** The newest release that knew no partial moves is added, because it asks the administration service. */
-    static Stream<Release> releases() {
-        return Stream.concat(Release.tested(), Stream.of(Release.SIXTH)).distinct();
+    @Test
+    void aChangeAtALimitDoesWhatItDid(@TempDir Path directory) throws Exception {
+        compare(AT_LIMITS, directory);
     }
 
-    @ParameterizedTest
-    @MethodSource("releases")
-    void aChangeAtALimitIsWholeOrFails(Release release, @TempDir Path directory) throws Exception {
-        compare(release, AT_LIMITS, directory);
-    }
-
-    @ParameterizedTest
-    @MethodSource("releases")
+    @Test
     @Tag("full")
-    void everyOtherCommandDoesWhatItDid(Release release, @TempDir Path directory) throws Exception {
-        compare(release, OTHERS, directory);
+    void everyOtherCommandDoesWhatItDid(@TempDir Path directory) throws Exception {
+        compare(OTHERS, directory);
     }
 
     private record Outcome(Command command, Map<String, Long> depths) {}
 
-    private static void compare(Release release, List<String> lines, Path directory) throws Exception {
-        Build released = release.build();
-        List<Outcome> before = run(release, released, lines, directory.resolve("before"));
-        List<Outcome> after = run(release, Build.current(), lines, directory.resolve("after"));
+    private static void compare(List<String> lines, Path directory) throws Exception {
+        Build released = Release.newest().build();
+        List<Outcome> before = run(released, lines, directory.resolve("before"));
+        List<Outcome> after = run(Build.current(), lines, directory.resolve("after"));
         SoftAssertions softly = new SoftAssertions();
         for (int i = 0; i < lines.size(); i++) {
             Outcome was = before.get(i + 1);
             Outcome is = after.get(i + 1);
-            String what = lines.get(i) + " of " + release + ": " + was.command + " became " + is.command;
+            String what = lines.get(i) + ": " + was.command + " became " + is.command;
             Map<String, Long> change = change(after.get(i), is);
-            if (is.command.status() != 0 && was.command.status() == 0 && AT_LIMITS.contains(lines.get(i))) {
-                softly.assertThat(
-                                change.values().stream().mapToLong(each -> each).sum())
-                        .as(what)
-                        .isZero();
-                continue;
-            }
-            if (was.command.status() != 0 && is.command.status() == 0) {
-                softly.assertThat(change.values()).as(what).allMatch(added -> added > 0);
-                continue;
-            }
             softly.assertThat(is.command.status()).as(what).isEqualTo(was.command.status());
             softly.assertThat(change).as(what).isEqualTo(change(before.get(i), was));
             if (!lines.get(i).startsWith("?")) {
@@ -154,16 +134,13 @@ final class ReleasedCommandsTest {
     }
 
     /** The first outcome is the state before the first line. */
-    private static List<Outcome> run(Release release, Build of, List<String> lines, Path directory) throws Exception {
-        Build command = release.build();
+    private static List<Outcome> run(Build of, List<String> lines, Path directory) throws Exception {
+        Build command = Release.newest().build();
         Files.createDirectories(directory);
         try (BrokerProcess server = of.server(directory.resolve("data"), "node.partitions=1")) {
             server.start();
             try (Admin admin = new Admin(Build.current(), server.url())) {
                 fill(admin, server.url());
-                if (release.level() >= 5) {
-                    admin.ask(AdminVerb.QUEUE_ALTER, Map.of("name", "ring", "overflow", "drop-oldest"));
-                }
                 List<Outcome> outcomes = new ArrayList<>(List.of(new Outcome(new Command(0, "", ""), depths(admin))));
                 for (String line : lines) {
                     String whole = line.replace("?", "") + " --url " + server.url();
@@ -179,7 +156,7 @@ final class ReleasedCommandsTest {
 
     private static void fill(Admin admin, String url) throws Exception {
         admin.ask(AdminVerb.QUEUE_CREATE, Map.of("name", "empty"));
-        admin.ask(AdminVerb.QUEUE_CREATE, Map.of("name", "ring", "max-messages", "2"));
+        admin.ask(AdminVerb.QUEUE_CREATE, Map.of("name", "ring", "max-messages", "2", "overflow", "drop-oldest"));
         admin.ask(AdminVerb.QUEUE_CREATE, Map.of("name", "full", "max-messages", "3", "max-deliveries", "1"));
         try (JMSContext context = Build.current().client(url).createContext(JMSContext.SESSION_TRANSACTED)) {
             for (int i = 0; i < 3; i++) {

@@ -76,7 +76,7 @@ final class ReleasedDirectoryTest {
                 restored.start();
 
                 Await.until("the released node stops", () -> !former.isRunning());
-                try (JMSContext context = released.client(restored.url()).createContext()) {
+                try (JMSContext context = current.client(restored.url()).createContext()) {
                     assertThat(context.createConsumer(context.createQueue("orders"))
                                     .receiveBody(String.class, 60_000))
                             .isEqualTo("kept");

@@ -3,31 +3,29 @@ package io.corduroy.compatibility;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.corduroy.harness.Await;
 import io.corduroy.harness.BrokerProcess;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSSecurityException;
 import jakarta.jms.Queue;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A standalone server, its files and its clients, from each release and from this build. */
+/** Each release writes with its own server, client and command, and this build reads. */
 @Timeout(1800)
 @Tag("slow")
 final class ReleasedServerTest {
-
-    private static final Pattern JSON_FIELD = Pattern.compile("\"[\\w.-]+\"(?=\\s*:)");
 
     private final Build current = Build.current();
 
@@ -36,68 +34,90 @@ final class ReleasedServerTest {
 
     @ParameterizedTest
     @MethodSource(Release.TESTED)
-    void opensReleasedCheckpointsLogsAndBackupsForBothClients(Release release) throws Exception {
+    void opensADirectoryABackupAnExportAndAMirror(Release release) throws Exception {
         Build released = release.build();
-        Workload inCheckpoint = new Workload("checkpoint", release);
-        Workload inLog = new Workload("log", release);
-        GatewayWorkload foreignInCheckpoint = new GatewayWorkload("checkpoint", release);
-        GatewayWorkload foreignInLog = new GatewayWorkload("log", release);
+        List<Workload> own = List.of(new Workload("checkpoint", release), new Workload("log", release));
+        List<GatewayWorkload> foreign =
+                List.of(new GatewayWorkload("checkpoint", release), new GatewayWorkload("log", release));
+        ExportWorkload export = new ExportWorkload(release, directory.resolve("export.jsonl"));
         Listeners listeners = Listeners.reserve();
-        try (BrokerProcess server = released.server(directory.resolve("data"), listeners.settings(release))) {
+        try (BrokerProcess server = released.server(directory.resolve("data"), listeners.settings(release));
+                BrokerProcess mirror = released.server(directory.resolve("mirror"))) {
+            String url = server.url();
             server.start();
-            inCheckpoint.write(released, server.url());
-            foreignInCheckpoint.write(listeners);
+            if (release.hasMirrors()) {
+                mirror.startMirror(url);
+            }
+            own.get(0).write(released, url);
+            foreign.get(0).write(listeners);
             server.terminate(60_000);
-            server.start();
-            inLog.write(current, server.url());
-            foreignInLog.write(listeners);
-            released.corduroy("backup", "copy", "--url", server.url()).succeeded();
-            List<String> fields = jsonFields(released, server);
-            assertThat(jsonFields(current, server)).containsAll(fields);
+            long startMs = server.start();
+            own.get(1).write(released, url);
+            foreign.get(1).write(listeners);
+            export.write(url);
+            released.corduroy("backup", "copy", "--url", url).succeeded();
+            if (release.hasMirrors()) {
+                awaitRecoveryPoint(released);
+                mirror.kill();
+                copy(directory.resolve("mirror"), directory.resolve("stopped-mirror"));
+            }
             server.kill();
 
             server.useJar(current.jar());
+            server.startAndKill(startMs);
             server.start();
+            server.kill(); // before a checkpoint of the new format
+            server.start();
+            if (release.hasMirrors()) {
+                mirror.useJar(current.jar());
+                mirror.startMirror(url);
+                awaitRecoveryPoint(current);
+                mirror.kill();
+            }
 
-            assertThat(jsonFields(current, server)).containsAll(fields);
-            assertThat(jsonFields(released, server)).containsAll(fields);
-            inCheckpoint.check(current, server.url());
-            inLog.check(released, server.url());
-            foreignInCheckpoint.check(listeners);
-            foreignInLog.check(listeners);
-            if (release.level() >= 7) {
-                ClosingSenders.closeAtFullQueue(released, server.url(), "full");
+            for (int i = 0; i < own.size(); i++) {
+                own.get(i).check(current, url);
+                foreign.get(i).check(listeners);
+            }
+            export.check(url);
+        }
+
+        List<String> copies = new ArrayList<>(List.of("data/backups/copy"));
+        for (String mirror : release.hasMirrors() ? List.of("stopped-mirror", "mirror") : List.<String>of()) {
+            current.corduroy("mirror", "promote", "--data=" + directory.resolve(mirror))
+                    .succeeded();
+            copies.add(mirror);
+        }
+        for (String copy : copies) {
+            try (BrokerProcess restored = current.server(directory.resolve(copy), listeners.settings(release))) {
+                restored.start();
+                restored.terminate(60_000);
+                restored.start();
+
+                for (int i = 0; i < own.size(); i++) {
+                    own.get(i).check(current, restored.url());
+                    foreign.get(i).checkRestored(listeners);
+                }
             }
         }
-        try (BrokerProcess restored = current.server(directory.resolve("data/backups/copy"))) {
-            restored.start();
-            restored.terminate(60_000);
-            restored.start();
-
-            inCheckpoint.check(released, restored.url());
-            inLog.check(current, restored.url());
-        }
+        assertThat(directory.resolve("data/backups/copy.log")).content().containsOnlyOnce("restore recorded");
     }
 
-    @Test
-    void severalConnectionsOfOneFactoryWorkWithAServerThatDoesNotMultiplex() throws Exception {
-        try (BrokerProcess server = Release.FIRST.build().server(directory.resolve("data"))) {
-            server.start();
-            ConnectionFactory factory = current.client(server.url());
-            List<JMSContext> contexts = new ArrayList<>();
-            try {
-                for (int i = 0; i < 8; i++) {
-                    contexts.add(factory.createContext());
-                }
-                for (JMSContext context : contexts) {
-                    Queue queue = context.createTemporaryQueue();
-                    context.createProducer().send(queue, "hello");
-                    assertThat(context.createConsumer(queue).receiveBody(String.class, 60_000))
-                            .isEqualTo("hello");
-                }
-                assertThat(Files.readString(server.log())).doesNotContain("connection lost");
-            } finally {
-                contexts.forEach(JMSContext::close);
+    /** Waits for one that the mirror has taken after this call began. */
+    private void awaitRecoveryPoint(Build command) throws Exception {
+        long beganMs = System.currentTimeMillis();
+        Await.until("the mirror has a new recovery point", () -> {
+            String maxAge = "--max-age=" + Math.max(1, System.currentTimeMillis() - beganMs) + "ms";
+            return command.corduroy("mirror", "status", "--data=" + directory.resolve("mirror"), maxAge)
+                            .status()
+                    == 0;
+        });
+    }
+
+    private static void copy(Path from, Path to) throws IOException {
+        try (Stream<Path> files = Files.walk(from)) {
+            for (Path file : files.toList()) {
+                Files.copy(file, to.resolve(from.relativize(file)), StandardCopyOption.COPY_ATTRIBUTES);
             }
         }
     }
@@ -116,7 +136,7 @@ final class ReleasedServerTest {
         current.corduroy("server", "config", "--config", config.toString()).succeeded();
         try (BrokerProcess server = current.server(4, directory.resolve("data"), "login.users=" + users)) {
             server.start();
-            try (JMSContext context = released.client(server.url()).createContext("app", "secret")) {
+            try (JMSContext context = current.client(server.url()).createContext("app", "secret")) {
                 Queue queue = context.createQueue("orders");
                 context.createProducer().send(queue, "hello");
 
@@ -132,7 +152,7 @@ final class ReleasedServerTest {
 
     @ParameterizedTest
     @MethodSource("releasesThatStoreUsers")
-    void aStoredUserLogsInAndSendsAfterTheUpgrade(Release release) throws Exception {
+    void aStoredUserLogsInAfterTheUpgrade(Release release) throws Exception {
         Build released = release.build();
         assertThat(released.corduroy("--version").succeeded()).contains(release.version());
         String users = directory.resolve("users").toString();
@@ -145,15 +165,10 @@ final class ReleasedServerTest {
             server.useJar(current.jar());
             server.start();
 
-            ConnectionFactory factory = released.client(server.url());
+            ConnectionFactory factory = current.client(server.url());
             factory.createConnection("shop", password).close();
             assertThatThrownBy(() -> factory.createConnection("shop", "wrong"))
                     .isInstanceOf(JMSSecurityException.class);
-            if (release.level() >= 7) {
-                try (Admin admin = new Admin(Build.current(), server.url() + operator)) {
-                    ClosingSenders.closeUnderRateLimit(released, server.url(), admin, "shop", password);
-                }
-            }
         }
     }
 
@@ -162,18 +177,5 @@ final class ReleasedServerTest {
         return command.corduroy("user", "add", name, "--generate", where)
                 .succeeded()
                 .strip();
-    }
-
-    private static List<String> jsonFields(Build command, BrokerProcess server) throws Exception {
-        String json = command.corduroy("queue", "list", "--output=json", "--url", server.url())
-                .succeeded();
-        List<String> fields = JSON_FIELD
-                .matcher(json)
-                .results()
-                .map(MatchResult::group)
-                .distinct()
-                .toList();
-        assertThat(fields).isNotEmpty();
-        return fields;
     }
 }

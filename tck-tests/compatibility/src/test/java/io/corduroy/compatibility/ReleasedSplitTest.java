@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** This build or the release splits what the release has stored on one log. This build serves it, and the release's clients go on. */
+/** This build or the release splits what the release has stored on one log. This build serves it. */
 @Timeout(1800)
 @Tag("full")
 final class ReleasedSplitTest {
@@ -22,7 +22,7 @@ final class ReleasedSplitTest {
 
     @ParameterizedTest
     @MethodSource(Release.TESTED)
-    void releasedDataAndClientsWorkAfterASplit(Release release) throws Exception {
+    void splitsWhatAReleaseHasStored(Release release) throws Exception {
         Build released = release.build();
         Workload before = new Workload("before", release);
         try (BrokerProcess server = released.server(directory.resolve("old"), "node.partitions=1")) {
@@ -39,10 +39,10 @@ final class ReleasedSplitTest {
 
         try (BrokerProcess server = current.server(directory.resolve("new"))) {
             server.start();
-            before.checkMessages(released, server.url());
+            before.checkMessages(current, server.url());
             Workload after = new Workload("after", Release.FIRST);
-            after.write(released, server.url());
-            after.check(released, server.url());
+            after.write(current, server.url());
+            after.check(current, server.url());
         }
     }
 
@@ -69,7 +69,7 @@ final class ReleasedSplitTest {
 
             before.checkMessages(current, server.url());
             Workload after = new Workload("after", Release.FIRST);
-            after.write(released, server.url());
+            after.write(current, server.url());
             after.check(current, server.url());
         }
     }

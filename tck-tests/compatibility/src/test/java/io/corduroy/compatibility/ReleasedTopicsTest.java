@@ -2,227 +2,185 @@ package io.corduroy.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.harness.Await;
 import io.corduroy.harness.BrokerProcess;
-import io.corduroy.transport.LocalPorts;
+import io.corduroy.protocol.AdminVerb;
 import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
+import jakarta.jms.JMSProducer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/** Released clients and released data, where this build gathers topics on one partition. */
+/** Topics that the first release's client has used. It could not follow a gathered topic, so later servers relayed those. */
 @Timeout(1800)
 @Tag("slow")
 final class ReleasedTopicsTest {
+    private static final long TIMEOUT_MS = 90_000;
+    private static final long DELAY_MS = 10_000;
 
-    private static final int TOPICS = 6;
-    private static final long TIMEOUT_MS = 60_000;
-    private static final String WARNING = "message groups can be reordered";
+    /** Gathered by a move, at its creation, and by hand. With four log partitions, none of them has the first as its home. */
+    private static final List<String> TOPICS = List.of("shop.orders", "VirtualTopic.Orders", "shop.invoices");
+
+    private static final int CONSUMED = 2;
 
     private final Build current = Build.current();
+
+    /** The numbers that each subscription of a topic is owed, by topic and sender. */
+    private final Map<String, List<Integer>> sent = new TreeMap<>();
+
+    private int number;
 
     @TempDir
     Path directory;
 
-    @Test
-    @Tag("full")
-    void clientsOfBothReleasesShareTheTopicsThatTheyCreate() throws Exception {
-        Build first = Release.FIRST.build();
-        Build second = Release.SECOND.build();
-        try (BrokerProcess server = current.server(directory)) {
-            server.start();
-            try (JMSContext older = first.client(server.url()).createContext();
-                    JMSContext newer =
-                            second.client(server.url() + "?routing=true").createContext()) {
-                JMSConsumer subscriber = newer.createConsumer(newer.createTopic(">"));
-                for (String prefix : List.of("VirtualTopic.", "matched.")) {
-                    List<Integer> sent = new ArrayList<>(sendGroup(newer, prefix));
-                    sent.addAll(sendGroup(older, prefix));
+    static Stream<Release> releasesThatRelay() {
+        return Release.testedFromLevel(4);
+    }
 
-                    assertThat(receive(subscriber, sent.size())).containsExactlyInAnyOrderElementsOf(sent);
+    @ParameterizedTest
+    @MethodSource("releasesThatRelay")
+    void theBacklogsOfRelayedSubscriptionsAreDeliveredFromQueues(Release release) throws Exception {
+        Map<String, Build> senders = new TreeMap<>(Map.of("first", Release.FIRST.build(), "newer", release.build()));
+        try (BrokerProcess server = release.build().server(directory.resolve("data"), "node.partitions=4")) {
+            String url = server.url();
+            server.start();
+            gather(release.build(), url);
+            subscribe(Release.FIRST.build(), release.build(), url);
+            for (String sender : senders.keySet()) {
+                Build client = senders.get(sender);
+                new Branch(sender).prepare(client, url, xa -> publish(xa, xa.createProducer(), sender + " prepared"));
+                try (JMSContext context = client.client(url).createContext(JMSContext.SESSION_TRANSACTED)) {
+                    publish(context, context.createProducer().setDeliveryDelay(DELAY_MS), sender + " delayed");
+                    for (int round = 0; round < 20; round++) {
+                        publish(context, context.createProducer(), sender);
+                    }
+                    context.commit();
+                }
+            }
+            server.kill(); // while the relay is at work
+
+            server.useJar(current.jar());
+            server.start();
+            server.kill(); // and the migration
+            server.start();
+            for (String sender : senders.keySet()) {
+                new Branch(sender).commit(current, url);
+            }
+
+            try (Admin admin = new Admin(current, url);
+                    JMSContext context = current.client(url).createContext()) {
+                Await.until(
+                        "only the newer subscriptions are left",
+                        () -> admin.ask(AdminVerb.SUBSCRIPTION_LIST, Map.of()).stream()
+                                .allMatch(row ->
+                                        row.getOrDefault("subscription", "").startsWith("newer")));
+                for (String topic : TOPICS) {
+                    expectAll(shared(context, topic, "newer"), topic, CONSUMED);
+                    expectAll(backlog(context, topic + ".first-" + topic), topic, 0);
+                    expectAll(backlog(context, topic + ".till." + topic), topic, CONSUMED);
+                }
+            }
+            assertThat(Files.readString(server.log())).contains("is replaced by a queue");
+        }
+    }
+
+    private static void gather(Build released, String url) throws Exception {
+        released.corduroy("topic", "create", TOPICS.get(2), "--layout", "1", "--url", url)
+                .succeeded();
+        try (JMSContext context = released.client(url + "?routing=true").createContext()) {
+            TOPICS.forEach(topic -> context.createProducer().send(context.createTopic(topic), "unheard"));
+            context.createConsumer(context.createTopic("shop.>")).close();
+        }
+    }
+
+    /** Each topic gets three subscriptions and some messages, which only the first release's shared subscription consumes. */
+    private static void subscribe(Build first, Build released, String url) throws Exception {
+        try (JMSContext old = first.client(url).createContext();
+                JMSContext till = first.client(url).createContext();
+                JMSContext newer = released.client(url).createContext()) {
+            till.setClientID("till");
+            for (String topic : TOPICS) {
+                till.createDurableConsumer(till.createTopic(topic), topic).close();
+                shared(newer, topic, "newer").close();
+                try (JMSConsumer consumer = shared(old, topic, "first")) {
+                    for (int i = 0; i < CONSUMED; i++) {
+                        newer.createProducer().send(newer.createTopic(topic), "early=" + i);
+                        assertThat(consumer.receiveBody(String.class, TIMEOUT_MS))
+                                .isEqualTo("early=" + i);
+                    }
                 }
             }
         }
     }
 
-    @Test
-    @Tag("full")
-    void aGroupKeepsItsOrderForClientsOfTheSecondReleaseOnGatheredTopics() throws Exception {
-        Build released = Release.SECOND.build();
-        try (BrokerProcess server = current.server(directory)) {
-            server.start();
-            try (JMSContext creator = current.client(server.url()).createContext()) {
-                sendGroup(creator, "VirtualTopic.");
-            }
-            try (JMSContext context =
-                    released.client(server.url() + "?routing=true").createContext()) {
-                JMSConsumer queue = context.createConsumer(context.createQueue("Consumer.A.VirtualTopic.*"));
-                JMSConsumer subscriber = context.createConsumer(context.createTopic("VirtualTopic.*"));
-
-                List<Integer> sent = sendGroup(context, "VirtualTopic.");
-
-                assertThat(receive(queue, sent.size())).isEqualTo(sent);
-                assertThat(receive(subscriber, sent.size())).isEqualTo(sent);
-            }
-            assertThat(Files.readString(server.log())).doesNotContain(WARNING);
+    /** Every twenty-fifth message is a large one. */
+    private void publish(JMSContext context, JMSProducer producer, String sender) {
+        for (String topic : TOPICS) {
+            String key = topic + " " + sender;
+            sent.computeIfAbsent(key, any -> new ArrayList<>()).add(++number);
+            producer.send(context.createTopic(topic), key + "=" + number + " ".repeat(number % 25 == 0 ? 2 << 20 : 0));
         }
     }
 
-    @Test
-    void aNewPatternMovesNoTopicThatAReleasedClientHasUsed() throws Exception {
-        try (BrokerProcess server = current.server(directory)) {
-            server.start();
-            try (JMSContext routing =
-                    current.client(server.url() + "?routing=true").createContext()) {
-                for (Release release : Release.tested().toList()) {
-                    String prefix = release + ".";
-                    sendGroup(routing, prefix);
-                    try (JMSContext old = release.build().client(server.url()).createContext()) {
-                        sendGroup(old, prefix);
-                    }
-                    JMSConsumer subscriber = routing.createConsumer(routing.createTopic(prefix + "*"));
-
-                    try (JMSContext old = release.build().client(server.url()).createContext()) {
-                        List<Integer> sent = sendGroup(old, prefix);
-
-                        assertThat(receive(subscriber, sent.size())).containsExactlyInAnyOrderElementsOf(sent);
-                    }
-                }
-            }
+    /** Requires every message of a topic once, and those of each sender in order. */
+    private void expectAll(JMSConsumer consumer, String topic, int early) {
+        for (int i = 0; i < early; i++) {
+            assertThat(consumer.receiveBody(String.class, TIMEOUT_MS)).isEqualTo("early=" + i);
         }
+        Map<String, List<Integer>> expected = new TreeMap<>(sent);
+        expected.keySet().removeIf(key -> !key.startsWith(topic));
+        Map<String, List<Integer>> received = new TreeMap<>();
+        for (int left = expected.values().stream().mapToInt(List::size).sum(); left > 0; left--) {
+            String body = consumer.receiveBody(String.class, TIMEOUT_MS);
+            assertThat(body).as("the message of %s after %s", topic, received).isNotNull();
+            String[] parts = body.strip().split("=", -1);
+            received.computeIfAbsent(parts[0], any -> new ArrayList<>()).add(Integer.valueOf(parts[1]));
+        }
+        assertThat(received).isEqualTo(expected);
+        assertThat(consumer.receiveNoWait()).isNull();
+    }
+
+    private static JMSConsumer shared(JMSContext context, String topic, String side) {
+        return context.createSharedDurableConsumer(context.createTopic(topic), side + "-" + topic);
+    }
+
+    private static JMSConsumer backlog(JMSContext context, String subscription) {
+        return context.createConsumer(context.createQueue("backlog." + subscription));
     }
 
     @Test
-    @Tag("full")
-    void clientsOfTheSecondReleaseFollowTopicsThatANewPatternHasGathered() throws Exception {
-        try (BrokerProcess server = current.server(directory)) {
-            server.start();
-            try (JMSContext routing =
-                            current.client(server.url() + "?routing=true").createContext();
-                    JMSContext old = Release.SECOND.build().client(server.url()).createContext()) {
-                sendGroup(routing, "orders.");
-                JMSConsumer subscriber = routing.createConsumer(routing.createTopic("orders.*"));
-
-                List<Integer> sent = sendGroup(old, "orders.");
-
-                assertThat(receive(subscriber, sent.size())).isEqualTo(sent);
-            }
-        }
-    }
-
-    @Test
-    void topicsThatAReleaseHasStoredApartStayUsableAndDrawAWarning() throws Exception {
+    void aNewPatternReachesTheTopicsThatTheFirstReleaseHasStoredApart() throws Exception {
         Build first = Release.FIRST.build();
-        try (BrokerProcess server = first.server(directory)) {
+        try (BrokerProcess server = first.server(directory.resolve("data"), "node.partitions=4")) {
             server.start();
             try (JMSContext context = first.client(server.url()).createContext()) {
-                sendGroup(context, "stored.");
+                TOPICS.forEach(topic -> shared(context, topic, "first").close());
+                publish(context, context.createProducer(), "first");
             }
             server.terminate(TIMEOUT_MS);
             server.useJar(current.jar());
             server.start();
 
-            try (JMSContext old = first.client(server.url()).createContext();
-                    JMSContext routing =
-                            current.client(server.url() + "?routing=true").createContext()) {
-                JMSConsumer subscriber = routing.createConsumer(routing.createTopic(">"));
-                for (String prefix : List.of("stored.", "new.")) {
-                    List<Integer> sent = sendGroup(old, prefix);
+            try (JMSContext context =
+                    current.client(server.url() + "?routing=true").createContext()) {
+                JMSConsumer pattern = context.createConsumer(context.createTopic(">"));
+                publish(context, context.createProducer(), "current");
 
-                    assertThat(receive(subscriber, sent.size())).containsExactlyInAnyOrderElementsOf(sent);
-                    assertThat(Files.readAllLines(server.log()))
-                            .anyMatch(line -> line.contains(WARNING) && line.contains("topic alter " + prefix));
-                }
-
-                List<Integer> sent = new ArrayList<>(sendGroup(routing, "gathered."));
-                sent.addAll(sendGroup(old, "gathered."));
-                assertThat(receive(subscriber, sent.size())).containsExactlyInAnyOrderElementsOf(sent);
+                TOPICS.forEach(topic -> expectAll(shared(context, topic, "first"), topic, 0));
+                sent.keySet().removeIf(key -> key.endsWith("first"));
+                expectAll(pattern, "", 0);
             }
         }
-    }
-
-    @Test
-    @Tag("full")
-    void clientsOfAllReleasesShareTheTopicsThatTheThirdHasGathered() throws Exception {
-        try (BrokerProcess server = Release.THIRD.build().server(directory, "node.partitions=4")) {
-            server.start();
-            GatheredTopics topics = new GatheredTopics(server.url());
-            topics.gather();
-            server.terminate(TIMEOUT_MS);
-            server.useJar(current.jar());
-            server.start();
-
-            topics.checkSubscribers();
-            topics.checkDurableSubscriptions(List.of());
-        }
-    }
-
-    @Test
-    @Tag("full")
-    void theRemediesForWhatTheRelayRefusesWork() throws Exception {
-        try (BrokerProcess server = current.server(directory, "node.partitions=4")) {
-            server.start();
-            new GatheredTopics(server.url()).checkRemedies();
-        }
-    }
-
-    @Test
-    @Tag("full")
-    void theRelayLosesAndDoublesNothingInFailovers() throws Exception {
-        int port = LocalPorts.reserve(6);
-        String peers = "cluster.nodes=1=127.0.0.1:%d,2=127.0.0.1:%d,3=127.0.0.1:%d".formatted(port, port + 2, port + 4);
-        List<BrokerProcess> nodes = new ArrayList<>();
-        try {
-            for (int id = 1; id <= 3; id++) {
-                nodes.add(Release.THIRD
-                        .build()
-                        .server(directory.resolve("node-" + id), "node.partitions=4", "node.id=" + id, peers));
-                nodes.get(id - 1).start();
-            }
-            String url = nodes.stream()
-                    .map(node -> node.url().replace("corduroy://", ""))
-                    .collect(Collectors.joining(",", "corduroy://", ""));
-            GatheredTopics topics = new GatheredTopics(url);
-            topics.gather();
-            for (BrokerProcess node : nodes) {
-                node.terminate(TIMEOUT_MS);
-                node.useJar(current.jar());
-                node.start();
-            }
-            topics.untilAccepted("cluster", "upgrade");
-
-            topics.checkSubscribers();
-            topics.checkDurableSubscriptions(nodes);
-
-        } finally {
-            nodes.forEach(BrokerProcess::close);
-        }
-    }
-
-    private static List<Integer> sendGroup(JMSContext context, String prefix) {
-        List<Integer> numbers = IntStream.range(0, 3 * TOPICS).boxed().toList();
-        for (Integer number : numbers) {
-            context.createProducer()
-                    .setProperty("JMSXGroupID", "group")
-                    .send(context.createTopic(prefix + number % TOPICS), number);
-        }
-        return numbers;
-    }
-
-    private static List<Integer> receive(JMSConsumer consumer, int count) {
-        List<Integer> numbers = new ArrayList<>();
-        while (numbers.size() < count) {
-            Integer number = consumer.receiveBody(Integer.class, TIMEOUT_MS);
-            assertThat(number).as("the message after %s", numbers).isNotNull();
-            numbers.add(number);
-        }
-        return numbers;
     }
 }

@@ -2,7 +2,6 @@ package io.corduroy.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.protocol.AdminVerb;
 import jakarta.jms.BytesMessage;
 import jakarta.jms.JMSConsumer;
@@ -26,14 +25,20 @@ final class Shops {
 
     private final List<List<Integer>> owed = new ArrayList<>();
     private final int size;
+    private Build client;
     private int published;
 
-    Shops(int size) {
+    Shops(int size, Build client) {
         this.size = size;
+        this.client = client;
     }
 
-    private static JMSContext connect(String url) {
-        return new CorduroyConnectionFactory(url).createContext(JMSContext.SESSION_TRANSACTED);
+    void use(Build newer) {
+        client = newer;
+    }
+
+    private JMSContext connect(String url) throws Exception {
+        return client.client(url).createContext(JMSContext.SESSION_TRANSACTED);
     }
 
     private static JMSConsumer open(JMSContext context, int shop) {
@@ -59,7 +64,7 @@ final class Shops {
         receiveAll(url, 0, size - OFFLINE);
     }
 
-    void publish(String url, int count) {
+    void publish(String url, int count) throws Exception {
         try (JMSContext context = connect(url)) {
             Topic topic = context.createTopic("prices");
             List<Integer> numbers =
@@ -73,7 +78,7 @@ final class Shops {
     }
 
     /** Deletes the newest subscription. */
-    void unsubscribeNewest(String url) {
+    void unsubscribeNewest(String url) throws Exception {
         try (JMSContext context = connect(url)) {
             context.unsubscribe("shop" + (owed.size() - 1));
             owed.remove(owed.size() - 1);
@@ -81,7 +86,7 @@ final class Shops {
     }
 
     /** Requires that the next messages of a shop are the newest ones, although it is owed older ones. */
-    void receiveOnlyNewest(String url, int shop, int count) throws JMSException {
+    void receiveOnlyNewest(String url, int shop, int count) throws Exception {
         List<Integer> all = owed.get(shop);
         try (JMSContext context = connect(url)) {
             receive(context, shop, all.subList(all.size() - count, all.size()));
@@ -89,7 +94,7 @@ final class Shops {
     }
 
     /** Requires that the shops of a range get what they are owed, in order; returns whether each message was marked as redelivered. */
-    List<Boolean> receiveAll(String url, int from, int end) throws JMSException {
+    List<Boolean> receiveAll(String url, int from, int end) throws Exception {
         List<Boolean> marks = new ArrayList<>();
         try (JMSContext context = connect(url)) {
             for (int shop = from; shop < Math.min(end, owed.size()); shop++) {
@@ -126,7 +131,7 @@ final class Shops {
             expected.put("shop" + shop, String.valueOf(owed.get(shop).size()));
         }
         Map<String, String> found = new TreeMap<>();
-        try (Admin admin = new Admin(Build.current(), url)) {
+        try (Admin admin = new Admin(client, url)) {
             admin.ask(AdminVerb.SUBSCRIPTION_LIST, Map.of())
                     .forEach(row -> found.put(row.get("subscription"), row.get("messages")));
         }

@@ -1,6 +1,5 @@
 package io.corduroy.compatibility;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import jakarta.jms.JMSConsumer;
@@ -8,12 +7,9 @@ import jakarta.jms.JMSContext;
 import jakarta.jms.JMSProducer;
 import jakarta.jms.Message;
 import jakarta.jms.Queue;
-import jakarta.jms.XAJMSContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import javax.transaction.xa.XAResource;
-import javax.transaction.xa.Xid;
 
 /** Leaves every kind of state on a broker with one client, and checks it with another. */
 final class Workload {
@@ -72,13 +68,7 @@ final class Workload {
             context.createProducer().send(queue(context, 0), "rolled back");
             context.rollback();
         }
-        try (XAJMSContext context = client.xaClient(url).createXAContext()) {
-            Xid branch = new Branch(name);
-            context.getXAResource().start(branch, XAResource.TMNOFLAGS);
-            context.createProducer().send(queue(context, "prepared"), "in doubt");
-            context.getXAResource().end(branch, XAResource.TMSUCCESS);
-            context.getXAResource().prepare(branch);
-        }
+        new Branch(name).prepare(client, url, xa -> xa.createProducer().send(queue(xa, "prepared"), "in doubt"));
     }
 
     void check(Build client, String url) throws Exception {
@@ -87,13 +77,7 @@ final class Workload {
     }
 
     void commitBranch(Build client, String url) throws Exception {
-        try (XAJMSContext context = client.xaClient(url).createXAContext()) {
-            Xid branch = new Branch(name);
-            assertThat(context.getXAResource().recover(XAResource.TMSTARTRSCAN))
-                    .extracting(Xid::getGlobalTransactionId)
-                    .contains(branch.getGlobalTransactionId());
-            context.getXAResource().commit(branch, false);
-        }
+        new Branch(name).commit(client, url);
     }
 
     void checkMessages(Build client, String url) throws Exception {
@@ -152,22 +136,5 @@ final class Workload {
         byte[] body = new byte[3_000_000];
         new Random(1).nextBytes(body);
         return body;
-    }
-
-    private record Branch(String name) implements Xid {
-        @Override
-        public int getFormatId() {
-            return 1;
-        }
-
-        @Override
-        public byte[] getGlobalTransactionId() {
-            return name.getBytes(UTF_8);
-        }
-
-        @Override
-        public byte[] getBranchQualifier() {
-            return new byte[] {1};
-        }
     }
 }

@@ -11,15 +11,17 @@ import jakarta.jms.Message;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/** The second release, which was built for streams without gaps, reads a compacted stream. */
+/** This build reads a stream that a release has compacted. */
 @Timeout(1800)
 @Tag("full")
-final class ReleasedReaderTest {
+final class ReleasedCompactionTest {
     private static final int MESSAGES = 1_000;
     private static final long TIMEOUT_MS = 60_000;
     private static final List<Long> SURVIVORS = List.of(100L, 400L, 700L, 999L);
@@ -29,12 +31,17 @@ final class ReleasedReaderTest {
     @TempDir
     Path directory;
 
-    @Test
-    void readersSubscriptionsAndBackupsSkipGaps() throws Exception {
-        Build released = Release.SECOND.build();
-        try (BrokerProcess server = current.server(directory)) {
+    static Stream<Release> releasesThatCompact() {
+        return Release.testedFromLevel(3);
+    }
+
+    @ParameterizedTest
+    @MethodSource("releasesThatCompact")
+    void theSurvivorsKeepTheirOffsets(Release release) throws Exception {
+        Build released = release.build();
+        try (BrokerProcess server = released.server(directory.resolve("data"))) {
             server.start();
-            current.corduroy("stream", "create", "s", "--compact", "true", "--url", server.url())
+            released.corduroy("stream", "create", "s", "--compact", "true", "--url", server.url())
                     .succeeded();
             try (JMSContext context = released.client(server.url()).createContext(JMSContext.SESSION_TRANSACTED)) {
                 for (long offset = 0; offset < MESSAGES; offset++) {
@@ -43,42 +50,23 @@ final class ReleasedReaderTest {
                             .send(context.createTopic("s"), Long.toString(offset));
                 }
                 context.commit();
-                Await.until("the stream is compacted", TIMEOUT_MS, () -> {
+                Await.until("the stream is compacted", () -> {
                     try (JMSConsumer reader = reader(context, "earliest")) {
-                        return receive(reader, 2).equals(SURVIVORS.subList(0, 2))
-                                && receive(reader, 2).equals(SURVIVORS.subList(2, 4));
+                        return receive(reader, SURVIVORS.size()).equals(SURVIVORS);
                     } finally {
                         context.commit();
                     }
                 });
-
-                JMSConsumer fromGap = reader(context, "101");
-                assertThat(receive(fromGap, 3)).isEqualTo(SURVIVORS.subList(1, 4));
-                context.rollback();
-                assertThat(receive(fromGap, 3)).isEqualTo(SURVIVORS.subList(1, 4));
-                JMSConsumer group =
-                        context.createSharedDurableConsumer(context.createTopic("s?stream.start=earliest"), "group");
-                assertThat(receive(group, 4)).isEqualTo(SURVIVORS);
-                context.commit();
             }
-            released.corduroy("backup", "copy", "--url", server.url()).succeeded();
-        }
-        try (BrokerProcess restored = current.server(directory.resolve("backups/copy"))) {
-            restored.start();
-            assertThat(released.corduroy(
-                                    "stream",
-                                    "read",
-                                    "s",
-                                    "--body-only",
-                                    "--count",
-                                    "4",
-                                    "--wait",
-                                    "1m",
-                                    "--url",
-                                    restored.url())
-                            .succeeded()
-                            .lines())
-                    .containsExactly("100", "400", "700", "999");
+            server.kill();
+
+            server.useJar(current.jar());
+            server.start();
+
+            try (JMSContext context = current.client(server.url()).createContext()) {
+                assertThat(receive(reader(context, "earliest"), 4)).isEqualTo(SURVIVORS);
+                assertThat(receive(reader(context, "101"), 3)).isEqualTo(SURVIVORS.subList(1, 4));
+            }
         }
     }
 
