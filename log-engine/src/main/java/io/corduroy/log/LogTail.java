@@ -68,8 +68,8 @@ final class LogTail {
         return index;
     }
 
-    void appendEmpty(int count, boolean asTail) {
-        if (open == null || !open.addEmpty(count, asTail)) {
+    void appendEmpty(int count) {
+        if (open == null || !open.addEmpty(count)) {
             throw new IllegalStateException("no room was reserved for " + count + " empty records");
         }
     }

@@ -54,11 +54,11 @@ final class OpenBatch {
     }
 
     /** Adds empty records, or returns false if they do not all fit. See {@link PartitionLog#appendEmpty}. */
-    boolean addEmpty(int count, boolean asTail) {
+    boolean addEmpty(int count) {
         if (emptyTail || count > BatchFormat.MAX_RECORDS - recordCount || count > limitBytes - lengthBytes) {
             return false;
         }
-        int bytes = asTail ? Math.min(count, Math.max(1, recordCount + count - lengthBytes)) : count;
+        int bytes = Math.min(count, Math.max(1, recordCount + count - lengthBytes));
         draft.ensureBytes(lengthBytes + bytes, limitBytes);
         draft.ensureOffsets(recordCount + count);
         Arrays.fill(draft.bytes, lengthBytes, lengthBytes + bytes, (byte) 0);

@@ -184,14 +184,12 @@ public final class PartitionLog {
     }
 
     /**
-     * Appends empty records to the open batch, for which {@link #reserve} has made room.
-     *
-     * @param asTail whether they end the batch and share their bytes, which releases up to 0.6 cannot read. The batch still
-     *     has at least as many bytes as records, so owners can derive unique numbers from positions
+     * Appends empty records to the open batch, for which {@link #reserve} has made room. They end the batch and share their
+     * bytes. The batch still has at least as many bytes as records, so owners can derive unique numbers from positions
      */
-    public void appendEmpty(int count, boolean asTail) {
+    public void appendEmpty(int count) {
         requireAppendable();
-        tail.appendEmpty(count, asTail);
+        tail.appendEmpty(count);
     }
 
     private void requireAppendable() {

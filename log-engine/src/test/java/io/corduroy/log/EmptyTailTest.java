@@ -25,14 +25,14 @@ class EmptyTailTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"20, false, 1, 66", "20, true, 1, 47", "20, true, 64, 64", "0, true, 1, 46", "999, true, 1, 1000"})
-    void theyAreRecovered(int count, boolean asTail, int alignment, int lengthBytes) throws IOException {
+    @CsvSource({"20, 1, 47", "20, 64, 64", "0, 1, 46", "999, 1, 1000"})
+    void theyAreRecovered(int count, int alignment, int lengthBytes) throws IOException {
         SimulatedDisk disk = new SimulatedDisk(1);
         LogConfig config = LogConfig.durable().withAlignmentBytes(alignment);
         PartitionLog log = Driver.open(disk.storage(), config);
         log.reserve(0, 1 + count, 2_000);
         log.append(0, Driver.bytes("first"), Durability.FORCED);
-        log.appendEmpty(count, asTail);
+        log.appendEmpty(count);
         Driver.flush(log);
         assertHolds(Driver.read(log, 0), count);
 

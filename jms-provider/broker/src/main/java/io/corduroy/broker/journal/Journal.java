@@ -377,7 +377,7 @@ public final class Journal {
         reserve(KafkaBatchRecord.INDEX + record.count(), record.logBytes());
         append(first, durability);
         appendReserved(record.head(), record.kafkaBatch());
-        log.appendEmpty(record.count() - 1, true);
+        log.appendEmpty(record.count() - 1);
         appendedRecords += record.count() - 1;
         log.sealForRead();
     }
