@@ -363,7 +363,8 @@ class ServerSplitTest {
     @Tag("full")
     void aCappedQueueStaysWholeAndAnExplicitLayoutSpreads() throws Exception {
         String wide = on(2, "wide");
-        start("old", "destinations.defaults.partitions=3");
+        start("old");
+        ask("queue create capped --partitions 3 --layout hashed");
         ask("message send capped --text hello");
         ask("queue create " + wide + " --partitions 4");
 
