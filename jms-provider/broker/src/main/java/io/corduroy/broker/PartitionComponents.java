@@ -210,7 +210,6 @@ final class PartitionComponents {
         policies = new PolicyReplication(context, revocations::onPolicyApplied);
         deletedTopics = new DeletedTopics(
                 state,
-                journal,
                 placement,
                 effects::hashModulus,
                 (to, notice) -> shell.toPartition(to, new PartitionMessage.Topics(partition, notice)));

@@ -18,18 +18,16 @@ import java.util.Optional;
 
 /** A partition's two roles in operations that span partitions: it decides those of its destinations, and takes part in others. */
 public final class Operations {
-    private final Journal journal;
     private final Effects shell;
     private final OperationCoordinator coordinator;
     private final OperationSteps steps;
     private final Unsubscriptions unsubscriptions;
 
     Operations(int partition, PartitionState state, Journal journal, Effects shell, StepVerbs verbs) {
-        this.journal = journal;
         this.shell = shell;
         this.coordinator = new OperationCoordinator(partition, state, journal, shell);
         this.steps = new OperationSteps(partition, state, journal, shell, verbs);
-        this.unsubscriptions = new Unsubscriptions(partition, state, journal, shell);
+        this.unsubscriptions = new Unsubscriptions(partition, state, shell);
     }
 
     /**

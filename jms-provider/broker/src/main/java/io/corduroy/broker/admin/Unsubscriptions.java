@@ -2,7 +2,6 @@ package io.corduroy.broker.admin;
 
 import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.attachment.Refused;
-import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.port.Effects;
 import io.corduroy.broker.port.Forwarder;
 import io.corduroy.broker.state.Destination;
@@ -33,7 +32,6 @@ final class Unsubscriptions {
 
     private final int partition;
     private final PartitionState state;
-    private final Journal journal;
     private final Effects shell;
 
     /** By ticket. */
@@ -59,10 +57,9 @@ final class Unsubscriptions {
         }
     }
 
-    Unsubscriptions(int partition, PartitionState state, Journal journal, Effects shell) {
+    Unsubscriptions(int partition, PartitionState state, Effects shell) {
         this.partition = partition;
         this.state = state;
-        this.journal = journal;
         this.shell = shell;
     }
 

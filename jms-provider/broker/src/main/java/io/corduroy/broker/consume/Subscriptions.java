@@ -77,7 +77,7 @@ public final class Subscriptions {
 
     private void open(AttachedClient client, OpenConsumer command, Replacement replacement)
             throws Refused, InvalidArgumentException {
-        Destination destination = destinationOf(client, command);
+        Destination destination = destinationOf(command);
         destination.setIdleCandidate(false);
         SubscriptionSpec spec = command.subscription();
         boolean ofQueue = destination.isQueue();
@@ -153,7 +153,7 @@ public final class Subscriptions {
         }
     }
 
-    private Destination destinationOf(AttachedClient client, OpenConsumer command) throws Refused {
+    private Destination destinationOf(OpenConsumer command) throws Refused {
         Destination destination = state.destination(command.destinationId());
         if (destination == null || destination.isOnlyLayoutOn(command.partition())) {
             throw new Refused(

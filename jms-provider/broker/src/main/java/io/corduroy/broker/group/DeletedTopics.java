@@ -1,7 +1,6 @@
 package io.corduroy.broker.group;
 
 import io.corduroy.broker.destination.Placement;
-import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.tuning.Threshold;
 import java.util.ArrayList;
@@ -21,7 +20,6 @@ import java.util.stream.Collectors;
 public final class DeletedTopics {
 
     private final PartitionState state;
-    private final Journal journal;
     private final Placement placement;
     private final IntSupplier coordinatorCount;
     private final TopicNotice.Sender sender;
@@ -29,13 +27,8 @@ public final class DeletedTopics {
     private Set<TopicRef> learned = new HashSet<>();
 
     public DeletedTopics(
-            PartitionState state,
-            Journal journal,
-            Placement placement,
-            IntSupplier coordinatorCount,
-            TopicNotice.Sender sender) {
+            PartitionState state, Placement placement, IntSupplier coordinatorCount, TopicNotice.Sender sender) {
         this.state = state;
-        this.journal = journal;
         this.placement = placement;
         this.coordinatorCount = coordinatorCount;
         this.sender = sender;
