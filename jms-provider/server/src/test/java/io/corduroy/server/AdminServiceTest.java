@@ -8,7 +8,7 @@ import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.MetadataImage;
-import io.corduroy.protocol.SubscriptionSpec;
+import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.server.admin.AdministrationBean;
@@ -71,16 +71,21 @@ class AdminServiceTest {
         return client;
     }
 
+    private static void expectDeletion(RawClient client) throws InterruptedException {
+        client.expect(ServerFrame.DestinationDeleted.class);
+        client.expect(ServerFrame.Done.class);
+    }
+
     /** Leaves the second of three shares behind, as a race in an earlier release could. */
     private void deleteAllButOneShare() throws InterruptedException {
         int home = MetadataImage.partitionOf(ORDERS, PARTITIONS);
         RawClient operator = attachedTo(home);
         operator.say(new ClientFrame.Admin(home, 2, "queue.delete", Map.of("name", "orders", "force", "true")));
-        operator.expect(ServerFrame.Done.class);
+        expectDeletion(operator);
         int third = (home + 1) % PARTITIONS + 1;
         RawClient last = attachedTo(third);
         last.say(new ClientFrame.Admin(third, 2, "queue.delete", Map.of("name", "orders")));
-        last.expect(ServerFrame.Done.class);
+        expectDeletion(last);
     }
 
     @Test
@@ -102,7 +107,7 @@ class AdminServiceTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aVersionOneCommandDeletesTheHomeOnlyIfNoShareCameBack(boolean comesBack) throws Exception {
+    void aDirectRequestDeletesTheHomeOnlyIfNoShareCameBack(boolean comesBack) throws Exception {
         jmx.execute("queue.create", "name=orders&partitions=2");
         int home = MetadataImage.partitionOf(ORDERS, PARTITIONS);
         int second = home % PARTITIONS + 1;
@@ -111,7 +116,7 @@ class AdminServiceTest {
         command.expect(ServerFrame.Rows.class);
         RawClient other = attachedTo(second);
         other.say(new ClientFrame.Admin(second, 2, "queue.delete", Map.of("name", "orders")));
-        other.expect(ServerFrame.Done.class);
+        expectDeletion(other);
         if (comesBack) {
             other.say(new ClientFrame.OpenDestination(second, 3, ORDERS, true, Map.of("partitions", "2")));
             other.expect(ServerFrame.DestinationOpened.class);
@@ -122,27 +127,9 @@ class AdminServiceTest {
         if (comesBack) {
             assertThat(command.expect(ServerFrame.Failed.class).text()).contains("used during the change");
         } else {
-            command.expect(ServerFrame.Done.class);
+            expectDeletion(command);
         }
         assertThat(jmx.execute("queue.list", "")).hasSize(comesBack ? 1 : 0);
-    }
-
-    @Test
-    void aVersionOneClientCanNeitherOpenAPartitionedStreamNorClaimItsSubscription() throws Exception {
-        jmx.execute("topic.create", "name=orders&stream=true&partitions=3");
-        jmx.execute("subscription.create", "topic=orders&subscription=audit&shared=true");
-        int home = MetadataImage.partitionOf(ORDERS, PARTITIONS);
-        int second = home % PARTITIONS + 1;
-        RawClient opener = attachedTo(home);
-        RawClient claimer = attachedTo(second);
-
-        opener.say(new ClientFrame.OpenDestination(
-                home, 2, new DestinationName(DestinationName.Kind.TOPIC, "orders"), true));
-        claimer.say(new ClientFrame.Unsubscribe(
-                second, 2, new SubscriptionSpec(SubscriptionSpec.Kind.SHARED_DURABLE, "", "audit", false), false));
-
-        assertThat(opener.expect(ServerFrame.Failed.class).text()).contains("upgrade the client");
-        assertThat(claimer.expect(ServerFrame.Failed.class).code()).isEqualTo(ErrorCode.SUBSCRIPTION_CONFLICT);
     }
 
     @Test
@@ -219,7 +206,8 @@ class AdminServiceTest {
     void aClientCannotUseAServersInstanceId() throws Exception {
         RawClient client = connect();
 
-        client.say(new ClientFrame.Hello(1, 2, ClientInstanceId.internal(1), "", "", "", 0, true, "test"));
+        client.say(new ClientFrame.Hello(
+                1, ProtocolVersion.NEWEST, ClientInstanceId.internal(1), "", "", "", 0, true, "test"));
 
         assertThat(client.expect(ServerFrame.Refused.class).code()).isEqualTo(ErrorCode.NOT_AUTHORIZED);
     }

@@ -16,13 +16,13 @@ import org.junit.jupiter.api.Test;
 /** A node with authentication that reaches no partition leader. */
 class PolicySourceTest {
     @Test
-    void levelOneNeedsNoLeader() {
-        assertThat(outcomesAt(1)).containsExactly("enforced=false");
+    void aClusterThatHasNotFormedNeedsNoLeader() {
+        assertThat(outcomesAt(0)).containsExactly("enforced=false");
     }
 
     @Test
-    void levelTwoRefusesAndNamesTheRemedy() {
-        assertThat(outcomesAt(2)).singleElement().asString().contains("no partition leader", "login.superusers");
+    void aFormedClusterRefusesAndNamesTheRemedy() {
+        assertThat(outcomesAt(8)).singleElement().asString().contains("no partition leader", "login.superusers");
     }
 
     @SuppressWarnings("NullAway") // no request reaches the acceptor

@@ -1,6 +1,7 @@
 package io.corduroy.server.link;
 
 import io.corduroy.protocol.ClientInstanceId;
+import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.Frame;
 import io.corduroy.protocol.frame.Heartbeat;
@@ -31,7 +32,15 @@ public final class RawClient implements LinkHandler<Frame> {
     /** A Hello that a server should like. */
     public static ClientFrame.Hello hello(long instance, String clientId) {
         return new ClientFrame.Hello(
-                1, 1, new ClientInstanceId(7, instance), clientId, "", "", 0, true, "raw-" + instance);
+                1,
+                ProtocolVersion.NEWEST,
+                new ClientInstanceId(7, instance),
+                clientId,
+                "",
+                "",
+                0,
+                true,
+                "raw-" + instance);
     }
 
     /** A persistent message of producer 1. */

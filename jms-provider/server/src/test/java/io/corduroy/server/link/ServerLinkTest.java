@@ -98,7 +98,7 @@ class ServerLinkTest {
         client.say(new Attach(2, 9));
 
         assertThat(welcome.node()).isEqualTo(3);
-        assertThat(welcome.version()).isEqualTo(1);
+        assertThat(welcome.version()).isEqualTo(ProtocolVersion.NEWEST);
         assertThat(welcome.maxFrameBytes()).isEqualTo(MAX_FRAME);
         assertThat(welcome.pieceBytes()).isEqualTo(100);
         assertThat(client.expect(Attached.class).requestId()).isEqualTo(9);
