@@ -20,8 +20,8 @@ class SizesTest {
     /** Only about one burst in 50 lets a receive window grow to the default prefetch. */
     private static final long FULL_WINDOW_SEED = 871;
 
-    /** Few transactions beyond the send window are complete before the faults end. */
-    private static final long LARGE_TRANSACTION_SEED = 11_295;
+    /** Few transactions beyond a chunk, or beyond the send window, are complete before the faults end. */
+    private static final long[] LARGE_TRANSACTION_SEEDS = {10_040, 10_291};
 
     @Test
     void drawsBothSidesOfAThreshold() {
@@ -46,7 +46,7 @@ class SizesTest {
     @Test
     @Tag("full")
     void burstsExceedTheLargeThresholds() {
-        Totals totals = totalsOf(Sizes.SEND_WINDOW, 30, LARGE_TRANSACTION_SEED);
+        Totals totals = totalsOf(Sizes.SEND_WINDOW, 30, LARGE_TRANSACTION_SEEDS);
 
         for (int threshold : List.of(Sizes.CHUNK, Sizes.SEND_WINDOW)) {
             assertThat(totals.of("backlogs above " + threshold)).isPositive();
