@@ -39,11 +39,6 @@ public final class WorkScheduler {
      * @param memoryBytes the partition's heap budget
      * @param whenApplied runs a task when everything appended so far is applied
      */
-    public WorkScheduler(int sliceSize, long memoryBytes, Consumer<Runnable> whenApplied) {
-        this(sliceSize, memoryBytes, whenApplied, Tuning.DEFAULTS);
-    }
-
-    /** The same with other thresholds. */
     public WorkScheduler(int sliceSize, long memoryBytes, Consumer<Runnable> whenApplied, Tuning tuning) {
         this.tuning = tuning;
         this.sliceSize = sliceSize;

@@ -18,8 +18,6 @@ import java.util.PriorityQueue;
 public final class Dispatcher {
     public final ReplayWaits replayWaits = new ReplayWaits();
 
-    private static final long DEFAULT_MEMORY_BYTES = 1L << 30;
-
     final DeliveryPort port;
     final BatchReads reads;
     final DeliveryBudget budget;
@@ -55,11 +53,6 @@ public final class Dispatcher {
     public interface ReadWaiter {
         /** Called when the read completes or fails. */
         void onReadEnded();
-    }
-
-    /** Creates a dispatcher with the default heap budget. */
-    public Dispatcher(DeliveryPort port) {
-        this(port, DEFAULT_MEMORY_BYTES);
     }
 
     /** Creates a dispatcher with limits derived from the partition's heap budget. */

@@ -60,11 +60,6 @@ public final class ZoneMap {
     }
 
     /** The capacity is in zones, of about 64 bytes each. */
-    public ZoneMap(int capacity) {
-        this(capacity, Tuning.DEFAULTS);
-    }
-
-    /** The same with other thresholds. */
     public ZoneMap(int capacity, Tuning tuning) {
         this.capacity = capacity;
         finestWindowBits = tuning.get(Threshold.ZONE_WINDOW_BITS);

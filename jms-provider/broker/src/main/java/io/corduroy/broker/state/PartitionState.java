@@ -4,7 +4,6 @@ import io.corduroy.broker.lane.LaneMemory;
 import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.broker.record.Feature;
 import io.corduroy.broker.record.MalformedRecordException;
-import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.broker.tuning.Tuning;
 import io.corduroy.log.RecordBatch;
 import io.corduroy.protocol.ClientInstanceId;
@@ -27,14 +26,6 @@ import org.jspecify.annotations.Nullable;
  * <p>This class only holds the parts; {@link RecordRouter} gives each its records.
  */
 public final class PartitionState {
-    /**
-     * The default of {@link Threshold#VISITS_PER_TURN}.
-     *
-     * @deprecated use {@link #tuning}
-     */
-    @Deprecated
-    public static final int VISITS_PER_TURN = 32_768;
-
     final LaneMemory laneMemory;
     final Lanes lanes;
     final Schedules schedules;

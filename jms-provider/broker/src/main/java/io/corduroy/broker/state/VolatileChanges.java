@@ -69,17 +69,6 @@ public final class VolatileChanges {
         lanes.enqueuer.overflowWatcher = watcher;
     }
 
-    /**
-     * The same by destination.
-     *
-     * @deprecated use {@link #watchOverflowing}
-     */
-    @Deprecated
-    public void watchOverflow(Consumer<Destination> watcher) {
-        Consumer<Subscription> bySubscription = each -> watcher.accept(each.destination());
-        watchOverflowing(bySubscription);
-    }
-
     /** Frees the name of a non-durable subscription: new consumers with that name get another subscription. */
     public void freeName(Subscription subscription) {
         destinations.freeName(subscription);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.broker.attachment.WorkQueue;
 import io.corduroy.broker.attachment.WorkScheduler;
+import io.corduroy.broker.tuning.Tuning;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.LaneRangeSet;
 import java.util.ArrayList;
@@ -23,7 +24,7 @@ class RangeSlicesPropertyTest {
                 .toList();
         LaneRangeSet costly = new LaneRangeSet();
         costlySequences.forEach(sequence -> costly.add(0, sequence));
-        WorkScheduler scheduler = new WorkScheduler(sliceSize, 1 << 20, Runnable::run);
+        WorkScheduler scheduler = new WorkScheduler(sliceSize, 1 << 20, Runnable::run, Tuning.DEFAULTS);
         WorkQueue work = scheduler.newQueue(busy -> {});
         List<LaneRange> ofTurn = new ArrayList<>();
         LaneRangeSet named = new LaneRangeSet();

@@ -2,6 +2,7 @@ package io.corduroy.broker.index;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.broker.tuning.Tuning;
 import io.corduroy.protocol.LaneRange;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -27,7 +28,7 @@ class TraceItemsPropertyTest {
         Random random = new Random(seed * 0x9E3779B97F4A7C15L);
         int[] keys = random.ints(1 << random.nextInt(10)).toArray();
         List<Mention> mentions = new ArrayList<>();
-        ZoneMap written = new ZoneMap(CAPACITY);
+        ZoneMap written = new ZoneMap(CAPACITY, Tuning.DEFAULTS);
         long position = random.nextInt(1 << 30);
         written.startAt(position);
         for (int left = random.nextInt(1, 5 * CAPACITY); left > 0; left--) {
@@ -38,7 +39,7 @@ class TraceItemsPropertyTest {
             position += random.nextInt(1 << random.nextInt(25));
         }
 
-        ZoneMap read = new ZoneMap(CAPACITY);
+        ZoneMap read = new ZoneMap(CAPACITY, Tuning.DEFAULTS);
         int perItem = random.nextInt(1, CAPACITY + 2);
         for (int from = 0; from < written.size(); from += perItem) {
             ByteBuffer item = ByteBuffer.allocate((perItem + 1) * ZoneMap.ZONE_BYTES);

@@ -2,6 +2,7 @@ package io.corduroy.broker.index;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.broker.tuning.Tuning;
 import java.nio.ByteBuffer;
 import java.util.Random;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -12,14 +13,14 @@ class ZoneMapTest {
     @ValueSource(ints = {1, 5, 500})
     void staysBoundedAndMissesNothingThatItClaimsToCover(int keyCount) {
         int[] keys = new Random(keyCount).ints(2_000, 0, keyCount).toArray();
-        ZoneMap written = new ZoneMap(64);
+        ZoneMap written = new ZoneMap(64, Tuning.DEFAULTS);
         written.startAt(0);
         for (int i = 0; i < keys.length; i++) {
             written.add(keys[i], i, i, (long) i << 19);
         }
         ByteBuffer bytes = ByteBuffer.allocate(65 * ZoneMap.ZONE_BYTES);
         written.write(bytes, 0, written.size());
-        ZoneMap zones = new ZoneMap(64);
+        ZoneMap zones = new ZoneMap(64, Tuning.DEFAULTS);
         zones.read(bytes.flip());
 
         assertThat(zones.size()).isBetween(1, 64);
