@@ -37,7 +37,7 @@ final class ReleasedDirectoryTest {
         Build released = release.build();
         Path mark = directory.resolve("node-1/joining");
         try (BrokerProcess first = node(released, 1, "node-1");
-                BrokerProcess second = node(released, 2, "node-2")) {
+                BrokerProcess second = node(current, 2, "node-2")) {
             first.start();
             first.kill();
             first.useJar(current.jar());
