@@ -7,6 +7,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.MetadataImage;
+import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.codec.ProtocolCodec;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.Frame;
@@ -87,7 +88,16 @@ class AbandonedLoginTest {
     private static final class WrongPassword implements LinkHandler<Frame> {
         @Override
         public void onOpen(Link<Frame> link) {
-            link.send(new ClientFrame.Hello(1, 1, new ClientInstanceId(7, 1), "", "eve", "wrong", 0, true, "test"));
+            link.send(new ClientFrame.Hello(
+                    ProtocolVersion.OLDEST,
+                    ProtocolVersion.NEWEST,
+                    new ClientInstanceId(7, 1),
+                    "",
+                    "eve",
+                    "wrong",
+                    0,
+                    true,
+                    "test"));
         }
 
         @Override

@@ -100,7 +100,7 @@ class AuthorizationMatrixTest {
     private final List<String> users = new ArrayList<>(
             List.of("nothing", "elsewhere", "manage+send", "consume+send", "create+send", "consume+use-group"));
     private final Map<String, Connection> connections = new HashMap<>();
-    private final Map<String, VersionOneClient> oldClients = new HashMap<>();
+    private final Map<String, PartitionClient> direct = new HashMap<>();
     private final Map<String, String> tokens = new HashMap<>();
     private final List<String> wrongCells = new ArrayList<>();
     private boolean stompUsesWebSocket;
@@ -109,7 +109,7 @@ class AuthorizationMatrixTest {
         JMS,
         COMMAND,
         HTTP,
-        VERSION_ONE,
+        PARTITION,
         JMS_WITH_TOKEN,
         HTTP_WITH_TOKEN
     }
@@ -139,7 +139,7 @@ class AuthorizationMatrixTest {
             String token = issuer.token(BEARER + user, List.of(user.split("\\+", -1)));
             tokens.put(BEARER + user, token);
             connections.put(BEARER + user, server.connect("", token, ""));
-            oldClients.put(user, new VersionOneClient(server.node, loops.all().get(0), user));
+            direct.put(user, new PartitionClient(server.node, loops.all().get(0), user));
         }
         for (String name : List.of("app.a", "app.b", "secret")) {
             server.administer("queue create " + name, "topic create " + name);
@@ -265,8 +265,8 @@ class AuthorizationMatrixTest {
             case JMS_WITH_TOKEN -> administer(EntryPoint.JMS, BEARER + user, request);
             case HTTP_WITH_TOKEN -> administer(EntryPoint.HTTP, BEARER + user, request);
             case COMMAND -> command(user, words(request));
-            case VERSION_ONE ->
-                Objects.requireNonNull(oldClients.get(user)).ask(request) instanceof ServerFrame.Failed failed
+            case PARTITION ->
+                Objects.requireNonNull(direct.get(user)).ask(request) instanceof ServerFrame.Failed failed
                         ? failed.text()
                         : "";
         };
@@ -741,8 +741,8 @@ class AuthorizationMatrixTest {
                     .map(row -> row.get(verb.columns().get(0)))
                     .containsExactly("other.z");
             for (String user : List.of("nothing", "monitor")) {
-                assertThat(((ServerFrame.Rows) Objects.requireNonNull(oldClients.get(user))
-                                        .ask(list))
+                assertThat(((ServerFrame.Rows)
+                                        Objects.requireNonNull(direct.get(user)).ask(list))
                                 .rows())
                         .hasSize(user.equals("monitor") ? 1 : 0);
             }

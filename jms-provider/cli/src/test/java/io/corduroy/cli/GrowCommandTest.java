@@ -6,7 +6,6 @@ import io.corduroy.client.AdminConnection;
 import io.corduroy.client.CorduroyXAConnectionFactory;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.frame.ClientFrame;
-import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.transport.Loops;
 import jakarta.jms.JMSException;
@@ -124,11 +123,11 @@ class GrowCommandTest {
     /** A client would be stopped by the queue's home, so this asks the added partition directly. */
     private static void assertDeniedOnPartition2(SecuredNode server) throws InterruptedException {
         try (Loops loops = Loops.start("test", 1)) {
-            VersionOneClient client =
-                    new VersionOneClient(server.node, loops.all().get(0), "eve");
+            PartitionClient client =
+                    new PartitionClient(server.node, loops.all().get(0), "eve");
 
-            assertThat(client.image().partitions()).hasSize(1);
-            assertThat(client.send(new ClientFrame.Attach(2, 1))).isInstanceOf(ServerFrame.Attached.class);
+            assertThat(client.image().partitions()).hasSize(2);
+
             assertThat(client.send(new ClientFrame.Admin(2, 2, "node.stat", Map.of())))
                     .asString()
                     .contains("NOT_AUTHORIZED");

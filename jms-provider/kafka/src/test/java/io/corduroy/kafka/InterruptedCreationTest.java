@@ -53,7 +53,15 @@ class InterruptedCreationTest {
         @Override
         public void onOpen(Link<Frame> link) {
             link.send(new ClientFrame.Hello(
-                    ProtocolVersion.V2, ProtocolVersion.V2, new ClientInstanceId(7, 1), "", "", "", 0, false, "test"));
+                    ProtocolVersion.OLDEST,
+                    ProtocolVersion.NEWEST,
+                    new ClientInstanceId(7, 1),
+                    "",
+                    "",
+                    "",
+                    0,
+                    false,
+                    "test"));
         }
 
         @Override

@@ -8,8 +8,8 @@ import java.util.Set;
 /** The protocol versions that this build supports; {@code decisions/0001-frames.md} says when to add one. */
 public final class ProtocolVersion {
 
-    /** The oldest supported version. */
-    public static final int OLDEST = 1;
+    /** Version 1. */
+    public static final int V1 = 1;
 
     /** Version 2. */
     public static final int V2 = 2;
@@ -34,6 +34,9 @@ public final class ProtocolVersion {
 
     /** Version 9, not yet released: new frames, fields and settings go here. */
     public static final int V9 = 9;
+
+    /** The oldest supported version, that of the previous release. */
+    public static final int OLDEST = V8;
 
     /** The newest supported version. */
     public static final int NEWEST = V9;
@@ -103,8 +106,8 @@ public final class ProtocolVersion {
 
     /** The version that introduced a {@link DestinationSetting}. Keys that no earlier version knows belong to the newest. */
     public static int ofSetting(String key) {
-        int version = OLDEST;
-        while (version < NEWEST && !ADDED_SETTINGS.get(version - OLDEST).contains(key)) {
+        int version = V1;
+        while (version < NEWEST && !ADDED_SETTINGS.get(version - V1).contains(key)) {
             version++;
         }
         return version;

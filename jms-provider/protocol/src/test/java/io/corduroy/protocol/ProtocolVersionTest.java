@@ -21,7 +21,7 @@ class ProtocolVersionTest {
 
     @Test
     void noFrameIsAddedToAReleasedVersion() {
-        assertThat(framesOf(ProtocolVersion.OLDEST))
+        assertThat(framesOf(ProtocolVersion.V1))
                 .allMatch(type -> type <= 32 || (type >= 64 && type <= 82))
                 .hasSize(45);
         assertThat(framesOf(ProtocolVersion.V2)).containsExactly(36, 37, 44, 45, 46, 47, 83, 89, 100, 101, 102, 103);

@@ -20,7 +20,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.AfterEach;
@@ -48,8 +47,17 @@ class IdleTimeoutTest {
         return new RawClient(handler -> tcp.connect(loops.next(), address, handler));
     }
 
-    private static ClientFrame.Hello hello(int version, int heartbeatMs) {
-        return new ClientFrame.Hello(1, version, new ClientInstanceId(7, 1), "", "", "", heartbeatMs, true, "test");
+    private static ClientFrame.Hello hello(int heartbeatMs) {
+        return new ClientFrame.Hello(
+                ProtocolVersion.OLDEST,
+                ProtocolVersion.NEWEST,
+                new ClientInstanceId(7, 1),
+                "",
+                "",
+                "",
+                heartbeatMs,
+                true,
+                "test");
     }
 
     @Test
@@ -57,24 +65,10 @@ class IdleTimeoutTest {
         try (Node node = Node.start(CONFIG)) {
             RawClient client = connect(node);
 
-            client.say(hello(ProtocolVersion.V3, 3_600_000));
+            client.say(hello(3_600_000));
 
             assertThat(client.expect(ServerFrame.Welcome.class).heartbeatMs()).isEqualTo(333);
             client.expectEndWithoutRefusal();
-        }
-    }
-
-    @Test
-    void anOlderClientMayMissThreeOfItsOwnHeartbeats() throws Exception {
-        try (Node node = Node.start(CONFIG)) {
-            RawClient client = connect(node);
-            long startNs = System.nanoTime();
-
-            client.say(hello(ProtocolVersion.V2, 700));
-
-            client.expect(ServerFrame.Welcome.class);
-            client.expectEndWithoutRefusal();
-            assertThat(Duration.ofNanos(System.nanoTime() - startNs)).isGreaterThan(Duration.ofSeconds(2));
         }
     }
 
@@ -89,9 +83,8 @@ class IdleTimeoutTest {
         }
     }
 
-    /** Such a client has a handshake timeout of its own, after which it would not try again. */
     @Test
-    void aClientOfAnOldReleaseIsToldToRepeatALoginThatWaitsForItsHash() throws Exception {
+    void aClientIsToldToRepeatALoginThatWaitsForItsHash() throws Exception {
         Authenticator hashing = new Authenticator() {
             @Override
             public CompletionStage<Verdict> authenticate(Login login) {
@@ -106,10 +99,19 @@ class IdleTimeoutTest {
         try (Node node = Node.start(CONFIG.with(Settings.LISTEN_IDLE_TIMEOUT, 30_000L), hashing)) {
             RawClient client = connect(node);
 
-            client.say(new ClientFrame.Hello(1, 1, new ClientInstanceId(7, 1), "", "ada", "secret", 0, true, "test"));
+            client.say(new ClientFrame.Hello(
+                    ProtocolVersion.OLDEST,
+                    ProtocolVersion.NEWEST,
+                    new ClientInstanceId(7, 1),
+                    "",
+                    "ada",
+                    "secret",
+                    0,
+                    true,
+                    "test"));
 
             ServerFrame.Refused refusal = client.expect(ServerFrame.Refused.class);
-            assertThat(refusal.code()).isEqualTo(ErrorCode.NOT_LEADER);
+            assertThat(refusal.code()).isEqualTo(ErrorCode.LOGIN_PENDING);
             assertThat(refusal.text()).contains("waits for its check");
         }
     }

@@ -68,7 +68,15 @@ class SpanningOperationsTest {
     private RawClient attachedTo(int partition) throws InterruptedException {
         RawClient client = new RawClient(handler -> node.connect(loops.all().get(0), handler));
         client.say(new ClientFrame.Hello(
-                1, ProtocolVersion.V2, new ClientInstanceId(7, ++instances), "", "", "", 0, true, "test"));
+                ProtocolVersion.OLDEST,
+                ProtocolVersion.OLDEST,
+                new ClientInstanceId(7, ++instances),
+                "",
+                "",
+                "",
+                0,
+                true,
+                "test"));
         image = client.expect(ServerFrame.Welcome.class).image();
         client.say(new ClientFrame.Attach(partition, 1));
         client.expect(ServerFrame.Attached.class);

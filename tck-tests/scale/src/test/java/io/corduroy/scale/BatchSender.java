@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.codec.ProtocolCodec;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.Frame;
@@ -83,8 +84,16 @@ final class BatchSender implements LinkHandler<Frame>, AutoCloseable {
 
     @Override
     public void onOpen(Link<Frame> opened) {
-        opened.send(
-                new ClientFrame.Hello(2, 2, new ClientInstanceId(1, System.nanoTime()), "", "", "", 0, false, "fill"));
+        opened.send(new ClientFrame.Hello(
+                ProtocolVersion.OLDEST,
+                ProtocolVersion.NEWEST,
+                new ClientInstanceId(1, System.nanoTime()),
+                "",
+                "",
+                "",
+                0,
+                false,
+                "fill"));
     }
 
     @Override
@@ -92,7 +101,8 @@ final class BatchSender implements LinkHandler<Frame>, AutoCloseable {
         if (frame instanceof ServerFrame.Welcome) {
             from.raiseFrameLimit(); // ends the handshake
         }
-        if (frame instanceof ServerFrame && !(frame instanceof ServerFrame.Clock)) {
+        if (frame instanceof ServerFrame
+                && !(frame instanceof ServerFrame.Clock || frame instanceof ServerFrame.LogReached)) {
             responses.add(frame);
         }
     }

@@ -100,7 +100,7 @@ final class Links {
         boolean helloSent;
 
         boolean open;
-        int version = ProtocolVersion.OLDEST;
+        int version = ProtocolVersion.V1;
 
         NodeLink(int number, String address, int node) {
             this.number = number;
@@ -182,7 +182,7 @@ final class Links {
     /** The protocol version of the link to a partition's leader, or of the first link for 0; the oldest if there is none. */
     int version(int partition) {
         NodeLink link = partition == 0 ? first : linkOf(partition);
-        return link == null ? ProtocolVersion.OLDEST : link.version;
+        return link == null ? ProtocolVersion.V1 : link.version;
     }
 
     int linkTo(int partition) {

@@ -54,7 +54,7 @@ class StoppedConnectionTest extends EngineFixture {
 
     @Test
     void aBrokerOfVersion1IsNotTold() {
-        broker.protocolVersion = ProtocolVersion.OLDEST;
+        broker.protocolVersion = ProtocolVersion.V1;
         connect();
         openConsumer(1, 10);
         broker.run();

@@ -107,7 +107,7 @@ public sealed interface ClientFrame extends Frame {
 
         @Override
         public int sinceVersion() {
-            return proof.isEmpty() ? ProtocolVersion.OLDEST : ProtocolVersion.V5;
+            return proof.isEmpty() ? ProtocolVersion.V1 : ProtocolVersion.V5;
         }
 
         @Override
@@ -311,7 +311,7 @@ public sealed interface ClientFrame extends Frame {
             if (seen.isPresent()) {
                 return ProtocolVersion.V9;
             }
-            return early ? ProtocolVersion.V4 : ProtocolVersion.OLDEST;
+            return early ? ProtocolVersion.V4 : ProtocolVersion.V1;
         }
 
         @Override
@@ -372,7 +372,7 @@ public sealed interface ClientFrame extends Frame {
             if (patient) {
                 return ProtocolVersion.V4;
             }
-            return destination.share() == 0 ? ProtocolVersion.OLDEST : ProtocolVersion.V2;
+            return destination.share() == 0 ? ProtocolVersion.V1 : ProtocolVersion.V2;
         }
 
         @Override
@@ -403,7 +403,7 @@ public sealed interface ClientFrame extends Frame {
 
         @Override
         public int sinceVersion() {
-            return previous != 0 ? ProtocolVersion.V4 : ProtocolVersion.OLDEST;
+            return previous != 0 ? ProtocolVersion.V4 : ProtocolVersion.V1;
         }
 
         @Override
@@ -591,7 +591,7 @@ public sealed interface ClientFrame extends Frame {
             if (isCopy() || fireAndForget) {
                 return ProtocolVersion.V3;
             }
-            return isForwarded() ? ProtocolVersion.V2 : ProtocolVersion.OLDEST;
+            return isForwarded() ? ProtocolVersion.V2 : ProtocolVersion.V1;
         }
 
         @Override
@@ -795,7 +795,7 @@ public sealed interface ClientFrame extends Frame {
 
         @Override
         public int sinceVersion() {
-            return byteLimit == 0 ? ProtocolVersion.OLDEST : ProtocolVersion.V5;
+            return byteLimit == 0 ? ProtocolVersion.V1 : ProtocolVersion.V5;
         }
 
         @Override
@@ -918,7 +918,7 @@ public sealed interface ClientFrame extends Frame {
 
         @Override
         public int sinceVersion() {
-            return lentBytes == 0 ? ProtocolVersion.OLDEST : ProtocolVersion.V5;
+            return lentBytes == 0 ? ProtocolVersion.V1 : ProtocolVersion.V5;
         }
 
         @Override
@@ -1075,7 +1075,7 @@ public sealed interface ClientFrame extends Frame {
             if (isTooLarge()) {
                 return ProtocolVersion.V9;
             }
-            return dead ? ProtocolVersion.V4 : unsolicited ? ProtocolVersion.V2 : ProtocolVersion.OLDEST;
+            return dead ? ProtocolVersion.V4 : unsolicited ? ProtocolVersion.V2 : ProtocolVersion.V1;
         }
 
         @Override
@@ -1223,7 +1223,7 @@ public sealed interface ClientFrame extends Frame {
 
         @Override
         public int sinceVersion() {
-            return partial ? ProtocolVersion.V3 : ProtocolVersion.OLDEST;
+            return partial ? ProtocolVersion.V3 : ProtocolVersion.V1;
         }
 
         @Override
@@ -1298,7 +1298,7 @@ public sealed interface ClientFrame extends Frame {
 
         @Override
         public int sinceVersion() {
-            return keptTopic.isEmpty() ? ProtocolVersion.OLDEST : ProtocolVersion.V2;
+            return keptTopic.isEmpty() ? ProtocolVersion.V1 : ProtocolVersion.V2;
         }
 
         @Override

@@ -185,7 +185,7 @@ public sealed interface ServerFrame extends Frame {
             }
             return timeMs != 0 || image.hasAddedPartitions() || maxUnconfirmed != BASE_MAX_UNCONFIRMED
                     ? ProtocolVersion.V2
-                    : ProtocolVersion.OLDEST;
+                    : ProtocolVersion.V1;
         }
 
         /** For a client without a user. */
@@ -261,7 +261,7 @@ public sealed interface ServerFrame extends Frame {
     record Image(MetadataImage image) implements ServerFrame {
         @Override
         public int sinceVersion() {
-            return image.hasAddedPartitions() ? ProtocolVersion.V2 : ProtocolVersion.OLDEST;
+            return image.hasAddedPartitions() ? ProtocolVersion.V2 : ProtocolVersion.V1;
         }
 
         @Override
@@ -545,7 +545,7 @@ public sealed interface ServerFrame extends Frame {
             }
             return origin.identity().isPresent() || sentLane != SAME_LANE || fromStream
                     ? ProtocolVersion.V2
-                    : ProtocolVersion.OLDEST;
+                    : ProtocolVersion.V1;
         }
 
         @Override
@@ -616,7 +616,7 @@ public sealed interface ServerFrame extends Frame {
 
         @Override
         public int sinceVersion() {
-            return neededBytes == 0 ? ProtocolVersion.OLDEST : ProtocolVersion.V5;
+            return neededBytes == 0 ? ProtocolVersion.V1 : ProtocolVersion.V5;
         }
 
         @Override

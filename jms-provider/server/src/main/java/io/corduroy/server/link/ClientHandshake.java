@@ -65,7 +65,7 @@ final class ClientHandshake {
                     "the client supports protocol versions " + hello.minVersion() + " to " + hello.maxVersion()
                             + ", this server " + ProtocolVersion.OLDEST + " to " + ProtocolVersion.NEWEST
                             + (hello.maxVersion() < ProtocolVersion.OLDEST
-                                    ? ": use a newer client"
+                                    ? ": upgrade the client to 0.8.0 or later"
                                     : ": upgrade the servers before their clients"));
             return;
         }

@@ -90,7 +90,7 @@ public final class NativeSession {
         UUID id = UUID.randomUUID();
         ClientInstanceId instance = new ClientInstanceId(id.getMostSignificantBits(), id.getLeastSignificantBits());
         send(new ClientFrame.Hello(
-                ProtocolVersion.V2, ProtocolVersion.NEWEST, instance, "", user, password, 0, false, product));
+                ProtocolVersion.OLDEST, ProtocolVersion.NEWEST, instance, "", user, password, 0, false, product));
         return welcome;
     }
 

@@ -49,7 +49,7 @@ public final class SourceLink {
     /** Starts to connect. */
     public SourceLink(Source source, String address, Loop loop, Consumer<Event> events) throws IOException {
         ClientFrame.Hello hello = new ClientFrame.Hello(
-                ProtocolVersion.V3,
+                ProtocolVersion.OLDEST,
                 ProtocolVersion.NEWEST,
                 new ClientInstanceId(
                         ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE),

@@ -48,8 +48,8 @@ class ServerLinkTest {
     private final Loops loops = Loops.start("test", 3);
     private final RecordingPartition one = new RecordingPartition(1, loops.all().get(0));
     private final RecordingPartition two = new RecordingPartition(2, loops.all().get(1));
-    private volatile int clusterLevel = ClusterLevel.NEWEST;
-    private Authenticator authenticator = login -> CompletableFuture.completedFuture(
+
+    private final Authenticator authenticator = login -> CompletableFuture.completedFuture(
             login.user().equals("mallory") ? Authenticator.Verdict.REJECTED : Authenticator.Verdict.ACCEPTED);
     private FrontDoor acceptor;
     private TcpListener listener;
@@ -333,11 +333,11 @@ class ServerLinkTest {
     @Test
     void noUserGetsAnotherUsersConnection() throws Exception {
         RawClient victim = overTcp();
-        victim.say(hello(1, "alice", 1, 1));
+        victim.say(hello(1, "alice", ProtocolVersion.OLDEST, ProtocolVersion.NEWEST));
         victim.expect(Welcome.class);
 
         RawClient thief = overTcp();
-        thief.say(hello(1, "eve", 1, 1));
+        thief.say(hello(1, "eve", ProtocolVersion.OLDEST, ProtocolVersion.NEWEST));
 
         assertThat(thief.expect(Refused.class).code()).isEqualTo(ErrorCode.NOT_AUTHORIZED);
         assertThat(victim.link().isOpen()).isTrue();
@@ -347,7 +347,7 @@ class ServerLinkTest {
     void aWrongPasswordIsRefused() throws Exception {
         RawClient client = overTcp();
 
-        client.say(hello(1, "mallory", 1, 1));
+        client.say(hello(1, "mallory", ProtocolVersion.OLDEST, ProtocolVersion.NEWEST));
 
         assertThat(client.expect(Refused.class).code()).isEqualTo(ErrorCode.AUTHENTICATION_FAILED);
         client.expectEnd();
@@ -361,7 +361,20 @@ class ServerLinkTest {
 
         Refused refused = client.expect(Refused.class);
         assertThat(refused.code()).isEqualTo(ErrorCode.UNSUPPORTED_VERSION);
-        assertThat(refused.text()).contains("10 to 11").contains("1 to 9").contains("upgrade the servers");
+        assertThat(refused.text()).contains("10 to 11").contains("8 to 9").contains("upgrade the servers");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 1", "1, 7", "3, 7"})
+    void aClientBelowTheFloorIsToldWhichReleaseItNeeds(int oldest, int newest) throws Exception {
+        RawClient client = overTcp();
+
+        client.say(hello(1, "", oldest, newest));
+
+        Refused refused = client.expect(Refused.class);
+        assertThat(refused.code()).isEqualTo(ErrorCode.UNSUPPORTED_VERSION);
+        assertThat(refused.text()).contains("upgrade the client to 0.8.0 or later");
+        client.expectEnd();
     }
 
     @Test
@@ -369,49 +382,15 @@ class ServerLinkTest {
         RawClient older = overTcp();
         RawClient newer = overTcp();
 
-        older.say(hello(1, "", ProtocolVersion.OLDEST - 1, ProtocolVersion.OLDEST));
+        older.say(hello(1, "", 1, ProtocolVersion.OLDEST));
         newer.say(hello(2, "", ProtocolVersion.NEWEST, ProtocolVersion.NEWEST + 7));
 
         assertThat(older.expect(Welcome.class))
                 .extracting(Welcome::version, Welcome::maxUnconfirmed)
-                .containsExactly(ProtocolVersion.OLDEST, 1_024);
+                .containsExactly(ProtocolVersion.OLDEST, 8_192);
         assertThat(newer.expect(Welcome.class))
                 .extracting(Welcome::version, Welcome::maxUnconfirmed)
                 .containsExactly(ProtocolVersion.NEWEST, 8_192);
-    }
-
-    @Test
-    void announcesTheLargerSendWindowOnlyFromClusterLevelTwo() throws Exception {
-        RawClient beforeUpgrade = overTcp();
-        RawClient afterUpgrade = overTcp();
-
-        clusterLevel = ClusterLevel.L1;
-        beforeUpgrade.say(hello(1, "", ProtocolVersion.OLDEST, ProtocolVersion.NEWEST));
-        Welcome atLevelOne = beforeUpgrade.expect(Welcome.class);
-        clusterLevel = ClusterLevel.L2;
-        afterUpgrade.say(hello(2, "", ProtocolVersion.OLDEST, ProtocolVersion.NEWEST));
-        Welcome atLevelTwo = afterUpgrade.expect(Welcome.class);
-
-        assertThat(atLevelOne.version()).isEqualTo(ProtocolVersion.NEWEST);
-        assertThat(atLevelOne.maxUnconfirmed()).isEqualTo(1_024);
-        assertThat(atLevelTwo.maxUnconfirmed()).isEqualTo(8_192);
-    }
-
-    @ParameterizedTest
-    @CsvSource({"3, 4, true", "4, 4, false", "3, 3, false"})
-    void withoutAuthenticationANewClientIsToldToWithholdItsUserIdBelowLevelFour(int level, int version, boolean told)
-            throws Exception {
-        listener.close();
-        authenticator = Authenticator.ANYBODY;
-        clusterLevel = level;
-        open();
-        RawClient client = overTcp();
-
-        client.say(hello(1, "", ProtocolVersion.OLDEST, version));
-        Welcome welcome = client.expect(Welcome.class);
-
-        assertThat(welcome.user()).isEmpty();
-        assertThat(welcome.userIdRequired()).isEqualTo(told);
     }
 
     @Test
@@ -514,7 +493,7 @@ class ServerLinkTest {
 
         @Override
         public int level() {
-            return clusterLevel;
+            return ClusterLevel.NEWEST;
         }
     }
 }

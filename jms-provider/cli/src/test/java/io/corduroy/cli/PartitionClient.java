@@ -5,6 +5,7 @@ import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.MetadataImage;
+import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.Frame;
 import io.corduroy.protocol.frame.ServerFrame;
@@ -16,14 +17,14 @@ import io.corduroy.transport.Loop;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 
-/** Sends administrative requests straight to partitions, as clients of protocol version 1 do. */
-final class VersionOneClient implements LinkHandler<Frame> {
+/** Sends administrative requests straight to partitions, past the administration service. */
+final class PartitionClient implements LinkHandler<Frame> {
     private final BlockingQueue<Frame> responses = new LinkedBlockingQueue<>();
     private final String user;
     private final Link<Frame> link;
     private final MetadataImage image;
 
-    VersionOneClient(Node node, Loop loop, String user) throws InterruptedException {
+    PartitionClient(Node node, Loop loop, String user) throws InterruptedException {
         this.user = user;
         link = node.connect(loop, this);
         image = ((ServerFrame.Welcome) responses.take()).image();
@@ -54,12 +55,25 @@ final class VersionOneClient implements LinkHandler<Frame> {
     @Override
     public void onOpen(Link<Frame> opened) {
         opened.send(new ClientFrame.Hello(
-                1, 1, new ClientInstanceId(1, user.hashCode()), "", user, SecuredNode.PASSWORD, 0, false, "test"));
+                ProtocolVersion.OLDEST,
+                ProtocolVersion.NEWEST,
+                new ClientInstanceId(1, user.hashCode()),
+                "",
+                user,
+                SecuredNode.PASSWORD,
+                0,
+                false,
+                "test"));
     }
 
     @Override
     public void onFrame(Link<Frame> from, Frame frame) {
-        if (frame instanceof ServerFrame) {
+        if (frame instanceof ServerFrame.Welcome
+                || frame instanceof ServerFrame.Refused
+                || frame instanceof ServerFrame.Attached
+                || frame instanceof ServerFrame.Done
+                || frame instanceof ServerFrame.Rows
+                || frame instanceof ServerFrame.Failed) {
             responses.add(frame);
         }
     }
