@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.corduroy.harness.BrokerProcess;
+import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
+import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +18,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** The previous release's client and command work with this server. Older ones are refused. */
 @Timeout(1800)
@@ -50,6 +54,24 @@ final class ReleasedClientTest {
             byReleased.write(released, server.url());
             byReleased.check(current, server.url());
             ClosingSenders.closeAtFullQueue(released, server.url(), "full");
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"FIRST", "SEVENTH"})
+    void anOlderClientAndCommandAreRefusedAtOnceWithTheUpgradeStep(Release release) throws Exception {
+        Build older = release.build();
+        try (BrokerProcess server = current.server(directory.resolve("data"))) {
+            server.start();
+
+            // With so many attempts, a refusal that the client takes for a passing one outlasts the test.
+            ConnectionFactory factory = older.client(server.url() + "?connectAttempts=1000000");
+            assertThatThrownBy(() -> factory.createConnection().close())
+                    .isInstanceOf(JMSException.class)
+                    .hasMessageContaining("0.8.0");
+            Command command = older.corduroy("queue", "list", "--url", server.url());
+            assertThat(command.status()).isNotZero();
+            assertThat(command.errors()).contains("0.8.0");
         }
     }
 
