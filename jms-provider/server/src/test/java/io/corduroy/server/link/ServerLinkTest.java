@@ -484,7 +484,7 @@ class ServerLinkTest {
     }
 
     /** Like {@link LinkContext.ClusterDoor#NONE}, at the level that the test sets. */
-    private final class ClusterAtLevel implements LinkContext.ClusterDoor {
+    private static final class ClusterAtLevel implements LinkContext.ClusterDoor {
         @Override
         public CompletionStage<List<Map<String, String>>> administer(AdminRequest asked)
                 throws InvalidArgumentException {
