@@ -172,9 +172,6 @@ public interface Link<F> {
         return false;
     }
 
-    /** Raises {@link LinkOptions#readIdleMs()} to at least this, for all links of the socket. Without a meaning in-VM. */
-    default void raiseReadIdle(int silenceMs) {}
-
     /** Lowers {@link LinkOptions#writeIdleMs()} to at most this, for all links of the socket. Without a meaning in-VM. */
     default void lowerWriteIdle(int idleMs) {}
 

@@ -232,15 +232,6 @@ final class TcpLink<F> implements Link<F>, NettyLoop.OwnedLink, TcpSender.Listen
     }
 
     @Override
-    public void raiseReadIdle(int silenceMs) {
-        loop.runOnLoop(() -> {
-            if (readIdle.idleMs() != 0 && silenceMs > readIdle.idleMs()) {
-                readIdle.restart(silenceMs);
-            }
-        });
-    }
-
-    @Override
     public void lowerWriteIdle(int idleMs) {
         loop.runOnLoop(() -> {
             if (idleMs > 0 && (writeIdle.idleMs() == 0 || idleMs < writeIdle.idleMs())) {

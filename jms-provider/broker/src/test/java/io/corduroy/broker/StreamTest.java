@@ -6,7 +6,6 @@ import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame;
-import io.corduroy.protocol.frame.FrameVersions;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.frame.ServerFrame.Fetched;
 import io.corduroy.protocol.frame.StoredMessages;
@@ -91,8 +90,7 @@ class StreamTest {
         assertThat(client.deliveries())
                 .extracting(each -> each.lane() + " " + each.sentLane())
                 .containsExactly("4 0", "4 19");
-        assertThat(FrameVersions.fit(client.deliveries().get(1), 1).sentLane())
-                .isEqualTo(ServerFrame.Deliver.SAME_LANE);
+
         restart();
         assertThat(readAll()).containsExactly("0 low", "1 high");
     }

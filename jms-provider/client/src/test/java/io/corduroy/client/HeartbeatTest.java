@@ -2,8 +2,8 @@ package io.corduroy.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.MetadataImage;
+import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.codec.ProtocolCodec;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.Frame;
@@ -18,13 +18,11 @@ import io.corduroy.transport.SocketLimit;
 import io.corduroy.transport.TcpListener;
 import io.corduroy.transport.channel.MultiplexedTransport;
 import jakarta.jms.Connection;
-import jakarta.jms.JMSException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -42,9 +40,9 @@ class HeartbeatTest {
         loops.close();
     }
 
-    private CorduroyConnectionFactory factoryFor(int version, int heartbeatMs) throws IOException {
+    private CorduroyConnectionFactory factoryFor(int heartbeatMs) throws IOException {
         ServerFrame.Welcome welcome = new ServerFrame.Welcome(
-                version, 1, new MetadataImage(1, List.of()), 1 << 20, 1_000, 100, 100, heartbeatMs);
+                ProtocolVersion.NEWEST, 1, new MetadataImage(1, List.of()), 1 << 20, 1_000, 100, 100, heartbeatMs);
         LinkHandler<Frame> server = new LinkHandler<>() {
             @Override
             public void onOpen(Link<Frame> link) {}
@@ -79,7 +77,7 @@ class HeartbeatTest {
 
     @Test
     void adoptsTheServersShorterIntervalAlsoAfterTheFirstConnectionOfASocketHasClosed() throws Exception {
-        CorduroyConnectionFactory factory = factoryFor(3, 200);
+        CorduroyConnectionFactory factory = factoryFor(200);
         Connection first = factory.createConnection();
         try (Connection second = factory.createConnection()) {
             first.start();
@@ -88,21 +86,6 @@ class HeartbeatTest {
             heartbeats.clear();
 
             assertThat(heartbeats.take()).isIn(welcomed);
-        }
-    }
-
-    @Test
-    void reconnectsWhenAnOlderServerRefusesItsSilenceAndThenKeepsThatTimeout() throws Exception {
-        CompletableFuture<JMSException> failure = new CompletableFuture<>();
-        try (Connection connection = factoryFor(2, HOUR_MS / 6).createConnection()) {
-            connection.setExceptionListener(failure::complete);
-            connection.start();
-            String text = "the peer sent nothing for 300 ms";
-
-            welcomed.take().closeAfter(new ServerFrame.Refused(ErrorCode.PROTOCOL, text), text);
-
-            assertThat(heartbeats.take()).isSameAs(welcomed.take());
-            assertThat(failure).isNotDone();
         }
     }
 }

@@ -2,7 +2,6 @@ package io.corduroy.client;
 
 import io.corduroy.client.engine.BrokerTwin;
 import io.corduroy.protocol.EmbeddedNodes;
-import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.codec.ProtocolCodec;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.Frame;
@@ -86,7 +85,7 @@ public final class TwinNodes implements EmbeddedNodes {
 
     private static ServerFrame.Welcome announcing(ServerFrame.Welcome welcome, int maxUnconfirmed) {
         return new ServerFrame.Welcome(
-                ProtocolVersion.V2,
+                welcome.version(),
                 welcome.node(),
                 welcome.image(),
                 welcome.maxFrameBytes(),

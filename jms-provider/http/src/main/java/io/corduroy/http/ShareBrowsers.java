@@ -6,7 +6,6 @@ import io.corduroy.client.engine.Nothing;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.SubscriptionSpec;
-import io.corduroy.protocol.WireFeature;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer.Mode;
 import io.corduroy.server.admin.BlockingClient;
 import java.util.Comparator;
@@ -32,7 +31,6 @@ final class ShareBrowsers {
     private final Set<Integer> awaited = new HashSet<>();
 
     private final Set<Integer> ended = new HashSet<>();
-    private final Set<Integer> partitions = new HashSet<>();
     private final long maxBytes;
     private volatile long heldBytes;
 
@@ -108,25 +106,13 @@ final class ShareBrowsers {
     }
 
     private void hold(Delivery delivery) {
-        if (partitions.add(delivery.partition())) {
-            requireOptions(delivery.partition());
-        }
+
         heads.add(delivery);
         measure();
         if (heldBytes > maxBytes) {
             throw new ApiException(
                     ErrorCode.RESOURCE_EXHAUSTED,
                     "one message from each partition of this destination exceeds the memory for browsing; raise the heap");
-        }
-    }
-
-    /** An older leader would silently browse from the oldest message. */
-    private void requireOptions(int partition) {
-        if (!WireFeature.BROWSE_OPTIONS.isIn(
-                PendingResult.<Integer>call(client, (engine, done) -> done.onDone(engine.version(partition))))) {
-            throw new ApiException(
-                    ErrorCode.UNSUPPORTED_VERSION,
-                    "the leader of partition " + partition + " runs an older release; upgrade it first");
         }
     }
 

@@ -20,7 +20,7 @@ final class KafkaApis {
         TopicApis.register(apis, brokers, context);
         DataApis.register(apis, context.config());
         AclApis.register(apis);
-        GroupApis.register(apis, brokers, context.config(), context.topology());
+        GroupApis.register(apis, brokers, context.config());
         TransactionApis.register(apis, context.clockMs(), context.heap());
         return apis;
     }

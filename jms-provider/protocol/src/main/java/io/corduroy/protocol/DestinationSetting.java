@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
+import java.util.function.ObjLongConsumer;
 import java.util.function.ToLongFunction;
 
 /** The settings of a destination, each with its key, allowed values and help text. */
@@ -308,32 +309,34 @@ public enum DestinationSetting {
             "If false, non-persistent messages are discarded instead of going to dead-letter-queue or expiry-queue.",
             settings -> String.valueOf(settings.deadLetterNonPersistent()),
             (text, draft) -> {
-                draft.extras = draft.extras.with("dead-letter-non-persistent", text.equals("true") ? 0 : 1);
+                draft.deadLetterNonPersistent = text.equals("true");
                 return text.equals("true") || text.equals("false");
             }),
 
-    /** {@link DestinationSettings.Extras#deleteAfterIdleMs()}. */
+    /** {@link DestinationSettings#deleteAfterIdleMs()}. */
     DELETE_AFTER_IDLE(
             "delete-after-idle",
             "Deletes a queue or topic that has been empty and unused for this long. A configured value applies only to automatically"
                     + " created ones.",
-            settings -> settings.extras().deleteAfterIdleMs()),
+            DestinationSettings::deleteAfterIdleMs,
+            (draft, ms) -> draft.deleteAfterIdleMs = ms),
 
-    /** {@link DestinationSettings.Extras#subscriptionIdleMs()}. */
+    /** {@link DestinationSettings#subscriptionIdleMs()}. */
     SUBSCRIPTION_IDLE_TIME(
             "subscription-idle-time",
             "Deletes a topic's durable subscription, with its messages, when it has had no consumer for this long.",
-            settings -> settings.extras().subscriptionIdleMs()),
+            DestinationSettings::subscriptionIdleMs,
+            (draft, ms) -> draft.subscriptionIdleMs = ms),
 
-    /** {@link DestinationSettings.Extras#bound()}. */
+    /** {@link DestinationSettings#bound()}. */
     BOUND(
             "bound",
             "true or false",
             "Set on a queue by topic bind: it is the origin of its dead letters, is never deleted as idle, and its deletion removes"
                     + " its bindings.",
-            settings -> String.valueOf(settings.extras().bound()),
+            settings -> String.valueOf(settings.bound()),
             (text, draft) -> {
-                draft.extras = draft.extras.with("bound", text.equals("true") ? 1 : 0);
+                draft.bound = text.equals("true");
                 return text.equals("true") || text.equals("false");
             });
 
@@ -368,7 +371,11 @@ public enum DestinationSetting {
     }
 
     /** An idle time. */
-    DestinationSetting(String key, String description, ToLongFunction<DestinationSettings> idleMs) {
+    DestinationSetting(
+            String key,
+            String description,
+            ToLongFunction<DestinationSettings> idleMs,
+            ObjLongConsumer<DestinationSettings.Draft> setter) {
         this(
                 key,
                 "never, or 1ms to 3650d (units: ms, s, m, h, d)",
@@ -378,7 +385,7 @@ public enum DestinationSetting {
                         : SettingText.formatDurationMs(idleMs.applyAsLong(settings)),
                 (text, draft) -> {
                     OptionalLong ms = zeroOr("never", text, SettingText.parseDurationMs(text));
-                    ms.ifPresent(value -> draft.extras = draft.extras.with(key, value));
+                    ms.ifPresent(value -> setter.accept(draft, value));
                     return within(ms, 0, 3_650 * Numbers.DAY_MS);
                 });
     }

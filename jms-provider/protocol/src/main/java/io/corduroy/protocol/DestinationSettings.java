@@ -32,7 +32,10 @@ import java.util.Map;
  * @param compaction whether and when a stream keeps only the newest message of each key
  * @param kafkaConfigs the topic configs that Kafka clients have set on a stream
  * @param discardWhenFull whether a full disk may remove the oldest messages of a stream within their retention
- * @param extras all later settings
+ * @param deadLetterNonPersistent whether non-persistent messages go to the dead-letter and expiry queues too
+ * @param deleteAfterIdleMs for how long an empty queue or topic may be unused; 0: it is never deleted
+ * @param subscriptionIdleMs for how long a durable subscription may lack a consumer; 0: it is never deleted
+ * @param bound whether a queue has been bound to a topic
  */
 public record DestinationSettings(
         int maxDeliveries,
@@ -58,231 +61,10 @@ public record DestinationSettings(
         Compaction compaction,
         KafkaConfigs kafkaConfigs,
         boolean discardWhenFull,
-        Extras extras) {
-
-    /**
-     * The settings from cluster level 5 on. Another one needs no further constructor.
-     *
-     * @param values by key, those that differ from their default: a number, which is 1 for a flag
-     */
-    public record Extras(Map<String, String> values) {
-
-        /** All at their defaults. */
-        public static final Extras NONE = new Extras(Map.of());
-
-        /** Copies the map. */
-        public Extras {
-            values = Map.copyOf(values);
-        }
-
-        /** For how long an empty queue or topic may be unused; 0: it is never deleted. */
-        public long deleteAfterIdleMs() {
-            return number(DestinationSetting.DELETE_AFTER_IDLE);
-        }
-
-        /** For how long a durable subscription may lack a consumer; 0: it is never deleted. */
-        public long subscriptionIdleMs() {
-            return number(DestinationSetting.SUBSCRIPTION_IDLE_TIME);
-        }
-
-        /** Whether a queue has been bound to a topic. */
-        public boolean bound() {
-            return number(DestinationSetting.BOUND) != 0;
-        }
-
-        private long number(DestinationSetting setting) {
-            return Long.parseLong(values.getOrDefault(setting.key(), "0"));
-        }
-
-        Extras with(String key, long number) {
-            Map<String, String> changed = new LinkedHashMap<>(values);
-            changed.put(key, Long.toString(number));
-            changed.remove(key, "0");
-            return changed.isEmpty() ? NONE : new Extras(changed);
-        }
-    }
-
-    /** Settings without {@link Extras}. */
-    public DestinationSettings(
-            int maxDeliveries,
-            long redeliveryDelayMs,
-            double redeliveryBackoff,
-            long redeliveryMaxDelayMs,
-            String deadLetterQueue,
-            String expiryQueue,
-            boolean exclusive,
-            DurabilityChoice durability,
-            long maxMessages,
-            long maxBytes,
-            long retentionMs,
-            long retentionBytes,
-            int duplicateIds,
-            int partitions,
-            boolean paused,
-            String layout,
-            boolean stream,
-            boolean redeliveryBlocking,
-            OverflowPolicy overflow,
-            String subscriptionLimits,
-            Compaction compaction,
-            KafkaConfigs kafkaConfigs,
-            boolean discardWhenFull) {
-        this(
-                maxDeliveries,
-                redeliveryDelayMs,
-                redeliveryBackoff,
-                redeliveryMaxDelayMs,
-                deadLetterQueue,
-                expiryQueue,
-                exclusive,
-                durability,
-                maxMessages,
-                maxBytes,
-                retentionMs,
-                retentionBytes,
-                duplicateIds,
-                partitions,
-                paused,
-                layout,
-                stream,
-                redeliveryBlocking,
-                overflow,
-                subscriptionLimits,
-                compaction,
-                kafkaConfigs,
-                discardWhenFull,
-                Extras.NONE);
-    }
-
-    /** Settings with the defaults for those of cluster level 4. */
-    public DestinationSettings(
-            int maxDeliveries,
-            long redeliveryDelayMs,
-            double redeliveryBackoff,
-            long redeliveryMaxDelayMs,
-            String deadLetterQueue,
-            String expiryQueue,
-            boolean exclusive,
-            DurabilityChoice durability,
-            long maxMessages,
-            long maxBytes,
-            long retentionMs,
-            long retentionBytes,
-            int duplicateIds,
-            int partitions,
-            boolean paused,
-            String layout,
-            boolean stream,
-            boolean redeliveryBlocking,
-            OverflowPolicy overflow,
-            String subscriptionLimits,
-            Compaction compaction,
-            KafkaConfigs kafkaConfigs) {
-        this(
-                maxDeliveries,
-                redeliveryDelayMs,
-                redeliveryBackoff,
-                redeliveryMaxDelayMs,
-                deadLetterQueue,
-                expiryQueue,
-                exclusive,
-                durability,
-                maxMessages,
-                maxBytes,
-                retentionMs,
-                retentionBytes,
-                duplicateIds,
-                partitions,
-                paused,
-                layout,
-                stream,
-                redeliveryBlocking,
-                overflow,
-                subscriptionLimits,
-                compaction,
-                kafkaConfigs,
-                false);
-    }
-
-    /** Settings with the defaults for those of cluster level 3. */
-    public DestinationSettings(
-            int maxDeliveries,
-            long redeliveryDelayMs,
-            double redeliveryBackoff,
-            long redeliveryMaxDelayMs,
-            String deadLetterQueue,
-            String expiryQueue,
-            boolean exclusive,
-            DurabilityChoice durability,
-            long maxMessages,
-            long maxBytes,
-            long retentionMs,
-            long retentionBytes,
-            int duplicateIds,
-            int partitions,
-            boolean paused,
-            String layout,
-            boolean stream) {
-        this(
-                maxDeliveries,
-                redeliveryDelayMs,
-                redeliveryBackoff,
-                redeliveryMaxDelayMs,
-                deadLetterQueue,
-                expiryQueue,
-                exclusive,
-                durability,
-                maxMessages,
-                maxBytes,
-                retentionMs,
-                retentionBytes,
-                duplicateIds,
-                partitions,
-                paused,
-                layout,
-                stream,
-                false,
-                OverflowPolicy.REJECT,
-                "",
-                Compaction.DEFAULTS,
-                KafkaConfigs.NONE);
-    }
-
-    /** Settings of a destination that is not paused. */
-    public DestinationSettings(
-            int maxDeliveries,
-            long redeliveryDelayMs,
-            double redeliveryBackoff,
-            long redeliveryMaxDelayMs,
-            String deadLetterQueue,
-            String expiryQueue,
-            boolean exclusive,
-            DurabilityChoice durability,
-            long maxMessages,
-            long maxBytes,
-            long retentionMs,
-            long retentionBytes,
-            int duplicateIds,
-            int partitions) {
-        this(
-                maxDeliveries,
-                redeliveryDelayMs,
-                redeliveryBackoff,
-                redeliveryMaxDelayMs,
-                deadLetterQueue,
-                expiryQueue,
-                exclusive,
-                durability,
-                maxMessages,
-                maxBytes,
-                retentionMs,
-                retentionBytes,
-                duplicateIds,
-                partitions,
-                false,
-                "",
-                false);
-    }
+        boolean deadLetterNonPersistent,
+        long deleteAfterIdleMs,
+        long subscriptionIdleMs,
+        boolean bound) {
 
     /** What the confirmation of a durable write waits for. */
     public enum DurabilityChoice {
@@ -298,7 +80,33 @@ public record DestinationSettings(
 
     /** The default settings. */
     public static final DestinationSettings DEFAULTS = new DestinationSettings(
-            10, 0, 2.0, 3_600_000, "DLQ", "", false, DurabilityChoice.NODE, 0, 0, 0, 0, 20_000, 1);
+            10,
+            0,
+            2.0,
+            3_600_000,
+            "DLQ",
+            "",
+            false,
+            DurabilityChoice.NODE,
+            0,
+            0,
+            0,
+            0,
+            20_000,
+            1,
+            false,
+            "",
+            false,
+            false,
+            OverflowPolicy.REJECT,
+            "",
+            Compaction.DEFAULTS,
+            KafkaConfigs.NONE,
+            false,
+            true,
+            0,
+            0,
+            false);
 
     /**
      * A copy with the given changes.
@@ -355,11 +163,6 @@ public record DestinationSettings(
         return (long) Math.min(delayMs, maxMs);
     }
 
-    /** Whether non-persistent messages go to the dead-letter and expiry queues too. */
-    public boolean deadLetterNonPersistent() {
-        return extras.number(DestinationSetting.DEAD_LETTER_NON_PERSISTENT) == 0;
-    }
-
     /** Whether acknowledged messages are kept for replay. */
     public boolean retains() {
         return stream || retentionMs > 0 || retentionBytes > 0;
@@ -412,7 +215,10 @@ public record DestinationSettings(
         long tombstoneRetentionMs;
         KafkaConfigs kafkaConfigs;
         boolean discardWhenFull;
-        Extras extras;
+        boolean deadLetterNonPersistent;
+        long deleteAfterIdleMs;
+        long subscriptionIdleMs;
+        boolean bound;
 
         Draft(DestinationSettings from) {
             maxDeliveries = from.maxDeliveries;
@@ -440,7 +246,10 @@ public record DestinationSettings(
             tombstoneRetentionMs = from.compaction.tombstoneRetentionMs();
             kafkaConfigs = from.kafkaConfigs;
             discardWhenFull = from.discardWhenFull;
-            extras = from.extras;
+            deadLetterNonPersistent = from.deadLetterNonPersistent;
+            deleteAfterIdleMs = from.deleteAfterIdleMs;
+            subscriptionIdleMs = from.subscriptionIdleMs;
+            bound = from.bound;
         }
 
         DestinationSettings toSettings() {
@@ -468,7 +277,10 @@ public record DestinationSettings(
                     new Compaction(compact, compactionLagMs, tombstoneRetentionMs),
                     kafkaConfigs,
                     discardWhenFull,
-                    extras);
+                    deadLetterNonPersistent,
+                    deleteAfterIdleMs,
+                    subscriptionIdleMs,
+                    bound);
         }
     }
 }

@@ -86,13 +86,6 @@ public record MetadataImage(long version, List<PartitionInfo> partitions, int ha
         return hashModulus < partitions.size();
     }
 
-    /** The image for a client of a protocol version. Version 1 hashes by the length of the list, so it gets no added partitions. */
-    public MetadataImage forVersion(int protocolVersion) {
-        return WireFeature.ADDED_PARTITIONS.isIn(protocolVersion) || !hasAddedPartitions()
-                ? this
-                : new MetadataImage(version, partitions.subList(0, hashModulus));
-    }
-
     /**
      * The partition that holds a destination. Client and server compute the same stable hash of the name, so routing
      * needs no table of destinations. A queue and a topic of the same name share a partition.

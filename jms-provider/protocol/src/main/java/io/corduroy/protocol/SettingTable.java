@@ -129,8 +129,7 @@ public final class SettingTable {
                         && after.compaction().tombstoneRetentionMs()
                                 < before.compaction().tombstoneRetentionMs();
             case DISCARD_WHEN_FULL -> after.discardWhenFull();
-            case SUBSCRIPTION_IDLE_TIME ->
-                isLower(after.extras().subscriptionIdleMs(), before.extras().subscriptionIdleMs());
+            case SUBSCRIPTION_IDLE_TIME -> isLower(after.subscriptionIdleMs(), before.subscriptionIdleMs());
             case OVERFLOW -> drops;
             case MAX_MESSAGES -> drops && isLower(after.maxMessages(), before.maxMessages());
             case MAX_BYTES -> drops && isLower(after.maxBytes(), before.maxBytes());

@@ -49,21 +49,16 @@ class DestinationSettingsPropertyTest {
                         Arbitraries.doubles().between(1, 100),
                         Arbitraries.longs().between(0, 30 * DAY_MS),
                         names)
-                .as((maxDeliveries, delayMs, backoff, maxDelayMs, deadLetters) -> new DestinationSettings(
-                        maxDeliveries,
-                        delayMs,
-                        backoff,
-                        maxDelayMs,
-                        deadLetters,
-                        "",
-                        false,
-                        DurabilityChoice.NODE,
-                        0,
-                        0,
-                        0,
-                        0,
-                        maxDeliveries,
-                        1));
+                .as((maxDeliveries, delayMs, backoff, maxDelayMs, deadLetters) -> {
+                    DestinationSettings.Draft draft = new DestinationSettings.Draft(DestinationSettings.DEFAULTS);
+                    draft.maxDeliveries = maxDeliveries;
+                    draft.redeliveryDelayMs = delayMs;
+                    draft.redeliveryBackoff = backoff;
+                    draft.redeliveryMaxDelayMs = maxDelayMs;
+                    draft.deadLetterQueue = deadLetters;
+                    draft.duplicateIds = maxDeliveries;
+                    return draft.toSettings();
+                });
         return Combinators.combine(
                         redelivery,
                         names,
@@ -71,20 +66,14 @@ class DestinationSettingsPropertyTest {
                         Arbitraries.of(DurabilityChoice.class),
                         counts,
                         counts)
-                .as((first, expiry, exclusive, durability, messages, bytes) -> new DestinationSettings(
-                        first.maxDeliveries(),
-                        first.redeliveryDelayMs(),
-                        first.redeliveryBackoff(),
-                        first.redeliveryMaxDelayMs(),
-                        first.deadLetterQueue(),
-                        expiry,
-                        exclusive,
-                        durability,
-                        messages,
-                        bytes,
-                        0,
-                        0,
-                        first.duplicateIds(),
-                        1));
+                .as((first, expiry, exclusive, durability, messages, bytes) -> {
+                    DestinationSettings.Draft draft = new DestinationSettings.Draft(first);
+                    draft.expiryQueue = expiry;
+                    draft.exclusive = exclusive;
+                    draft.durability = durability;
+                    draft.maxMessages = messages;
+                    draft.maxBytes = bytes;
+                    return draft.toSettings();
+                });
     }
 }

@@ -12,9 +12,6 @@ final class Lexer {
     private final String text;
     private final int lastLineBreak;
     private final boolean allowsHyphens;
-    private boolean hasQuotedName;
-    private boolean hasDoubleMinus;
-    private boolean hasActiveMqSyntax;
     private int at;
 
     Lexer(String text, boolean allowsHyphens) {
@@ -47,12 +44,10 @@ final class Lexer {
             if (isWhitespace(text.charAt(at))) {
                 at++;
             } else if (at < lastLineBreak && text.startsWith("--", at)) {
-                hasActiveMqSyntax = true;
                 while (text.charAt(at) != '\n' && text.charAt(at) != '\r') {
                     at++;
                 }
             } else if (text.startsWith("/*", at)) {
-                hasActiveMqSyntax = true;
                 int end = text.indexOf("*/", at + 2);
                 if (end < 0) {
                     throw new SelectorException(at + 1, "found an unterminated comment, expected a closing */");
@@ -91,7 +86,6 @@ final class Lexer {
         if ("".equals(name.value())) {
             throw new SelectorException(name.column(), "found an empty name, " + EXPECTED_UNQUOTED);
         }
-        hasQuotedName = true;
         return name;
     }
 
@@ -128,7 +122,6 @@ final class Lexer {
         try {
             Object value = NumberLiteral.parse(literal);
             if (value != null) {
-                hasActiveMqSyntax |= value instanceof Double number && NumberLiteral.isOutOfRange(literal, number);
                 return new Token(Kind.NUMBER, literal, start + 1, value);
             }
         } catch (ArithmeticException e) {
@@ -146,7 +139,6 @@ final class Lexer {
         for (String keyword : KEYWORDS_AFTER_NUMBER) {
             if (text.regionMatches(true, at - keyword.length(), keyword, 0, keyword.length())) {
                 at -= keyword.length();
-                hasActiveMqSyntax = true;
                 return;
             }
         }
@@ -190,22 +182,8 @@ final class Lexer {
         };
     }
 
-    /** Whether the text so far has {@code --} outside of strings. */
-    boolean hasDoubleMinus() {
-        return hasDoubleMinus;
-    }
-
-    boolean hasQuotedName() {
-        return hasQuotedName;
-    }
-
-    boolean hasActiveMqSyntax() {
-        return hasActiveMqSyntax;
-    }
-
     private Token minus() throws SelectorException {
         boolean isDouble = text.startsWith("--", at);
-        hasDoubleMinus |= isDouble;
         if (isDouble && at + 2 < text.length() && isWhitespace(text.charAt(at + 2))) {
             throw new SelectorException(
                     at + 1,

@@ -27,7 +27,6 @@ final class LikePattern {
     private final int lastGap;
     private final int minLength;
     private final int costPerCharacter;
-    private final boolean hasIdleEscape;
 
     /** For each symbol of an inner segment, the longest proper prefix of that segment that ends there. */
     private final int[] borders;
@@ -60,8 +59,7 @@ final class LikePattern {
         }
     }
 
-    private LikePattern(int[] written, boolean hasIdleEscape) {
-        this.hasIdleEscape = hasIdleEscape;
+    private LikePattern(int[] written) {
         symbols = withoutRepeatedGaps(written);
         firstGap = gapFrom(0);
         int last = symbols.length;
@@ -106,7 +104,7 @@ final class LikePattern {
             symbols[i] = symbol(character);
             at += Character.charCount(character);
         }
-        return new LikePattern(symbols, false);
+        return new LikePattern(symbols);
     }
 
     /**
@@ -117,21 +115,14 @@ final class LikePattern {
         int[] characters = pattern.codePoints().toArray();
         int[] symbols = new int[characters.length];
         int count = 0;
-        boolean hasIdleEscape = false;
         for (int i = 0; i < characters.length; i++) {
             if (characters[i] == escape && i + 1 < characters.length && isEscapable(characters[i + 1], escape)) {
                 symbols[count++] = characters[++i];
             } else {
-                hasIdleEscape |= characters[i] == escape;
                 symbols[count++] = symbol(characters[i]);
             }
         }
-        return new LikePattern(Arrays.copyOf(symbols, count), hasIdleEscape);
-    }
-
-    /** Whether an escape character escapes nothing, which SQL-92 forbids. */
-    boolean hasIdleEscape() {
-        return hasIdleEscape;
+        return new LikePattern(Arrays.copyOf(symbols, count));
     }
 
     private static boolean isEscapable(int character, int escape) {

@@ -91,7 +91,7 @@ final class NumberLiteral {
     }
 
     /** Whether a floating-point literal was rounded to infinity or to 0. */
-    static boolean isOutOfRange(String text, double value) {
+    private static boolean isOutOfRange(String text, double value) {
         return Double.isInfinite(value) || (value == 0 && !isWrittenAsZero(text.replace("_", "")));
     }
 

@@ -37,14 +37,6 @@ import java.util.regex.Pattern;
  * long selector is evaluated without a deep stack too.
  */
 final class Parser {
-    private static final Set<String> HEADERS = Set.of(
-            "JMSDeliveryMode",
-            "JMSPriority",
-            "JMSMessageID",
-            "JMSTimestamp",
-            "JMSCorrelationID",
-            "JMSType",
-            "JMSExpiration");
     private static final Set<String> OTHER_HEADERS = Set.of("JMSDestination", "JMSRedelivered");
     private static final String HEADERS_IN_WORDS =
             "JMSDeliveryMode, JMSPriority, JMSMessageID, JMSTimestamp, JMSCorrelationID, JMSType, JMSExpiration, JMSReplyTo";
@@ -65,7 +57,6 @@ final class Parser {
     private static final int NUMBER_CHARS = 24;
 
     private final Lexer lexer;
-    private final Prefixes prefixes;
     private final boolean converts;
     private final Set<String> identifiers = new LinkedHashSet<>();
     private Token token;
@@ -80,12 +71,10 @@ final class Parser {
     private boolean lastNameWasQuoted;
     private boolean joins;
     private boolean searches;
-    private boolean hasActiveMqSyntax;
 
     Parser(String text) throws SelectorException {
-        prefixes = Prefixes.of(text);
+        Prefixes prefixes = Prefixes.of(text);
         converts = prefixes.convertsStrings();
-        hasActiveMqSyntax = converts;
         lexer = new Lexer(text.substring(prefixes.length()), prefixes.allowsHyphens());
         token = lexer.next();
     }
@@ -108,18 +97,6 @@ final class Parser {
     /** The header fields and properties named in the text, in order of appearance. */
     Set<String> identifiers() {
         return identifiers;
-    }
-
-    boolean usesExtensions() {
-        return lexer.hasDoubleMinus() || identifiers.contains("JMSExpiration");
-    }
-
-    boolean usesActiveMqSyntax() {
-        return hasActiveMqSyntax || joins || chained > 0 || remainders > 0 || lexer.hasActiveMqSyntax();
-    }
-
-    boolean usesForeignNames() {
-        return lexer.hasQuotedName() || prefixes.areNewerThanRelease4();
     }
 
     /** Whether {@code +} joins strings. It does not in selectors that earlier releases may have stored. */
@@ -277,7 +254,6 @@ final class Parser {
                     column,
                     "found a literal of another type than the other side, expected TRUE or FALSE on both sides");
         }
-        hasActiveMqSyntax = true;
         return new Condition.Always(Truth.of(relation == Relation.UNEQUAL));
     }
 
@@ -368,16 +344,13 @@ final class Parser {
                     "found the string '" + SelectorException.shorten(escape)
                             + "', expected a string of one character after ESCAPE");
         }
-        LikePattern compiled = LikePattern.withEscape(pattern, escape.codePointAt(0));
-        hasActiveMqSyntax |= compiled.hasIdleEscape();
-        return like(operand(left), writtenChars, compiled);
+        return like(operand(left), writtenChars, LikePattern.withEscape(pattern, escape.codePointAt(0)));
     }
 
     private Condition like(Operand operand, int writtenChars, LikePattern pattern) {
         int parts = operand instanceof Operand.Chain ? Selector.MAX_JOINS + 1 : 1;
         joins |= operand instanceof Operand.Chain;
         if (!(operand instanceof Operand.Identifier)) {
-            hasActiveMqSyntax = true;
             steps += pattern.costPerCharacter() * (writtenChars + parts * NUMBER_CHARS) / Selector.COST_PER_STEP;
         }
         passes += parts * pattern.costPerCharacter();
@@ -386,7 +359,6 @@ final class Parser {
     }
 
     private Condition isNull(Expression left) throws SelectorException {
-        hasActiveMqSyntax |= !(left instanceof Operand.Identifier);
         advance();
         boolean negated = accept(Kind.NOT);
         expect(Kind.NULL, "NULL or NOT NULL after IS");
@@ -500,7 +472,6 @@ final class Parser {
             case OPEN -> inBrackets();
             case NULL -> {
                 advance();
-                hasActiveMqSyntax = true;
                 yield new Operand.Null();
             }
             default -> throw unexpected("a literal, an identifier or (");
@@ -518,8 +489,7 @@ final class Parser {
     private Operand identifier() throws SelectorException {
         lastNameWasQuoted = token.isQuotedName();
         String name = lastNameWasQuoted ? String.valueOf(token.value()) : token.text();
-        boolean isReserved = name.startsWith("JMS") && !name.startsWith("JMSX") && !name.startsWith("JMS_");
-        hasActiveMqSyntax |= isReserved && !HEADERS.contains(name);
+
         if (OTHER_HEADERS.contains(name)) {
             throw new SelectorException(
                     token.column(),

@@ -31,9 +31,4 @@ record Prefixes(boolean convertsStrings, boolean allowsHyphens, int length) {
                 .findFirst()
                 .orElse("");
     }
-
-    /** Whether there is more than the single {@link Selector#CONVERT_STRINGS} that release 4 reads. */
-    boolean areNewerThanRelease4() {
-        return length > (convertsStrings ? Selector.CONVERT_STRINGS.length() : 0);
-    }
 }

@@ -38,9 +38,6 @@ public final class Selector {
     private final int passes;
     private final boolean needsState;
     private final boolean joins;
-    private final boolean usesExtensions;
-    private final boolean usesActiveMqSyntax;
-    private final boolean usesForeignNames;
     private final List<RequiredValues> requiredValues;
 
     /** The state of the last finished evaluation, reused so that nothing is allocated per message. */
@@ -56,9 +53,6 @@ public final class Selector {
         this.passes = parser.passes();
         this.joins = parser.joins();
         this.needsState = accumulatorCount > 0 || parser.searches();
-        this.usesExtensions = parser.usesExtensions();
-        this.usesActiveMqSyntax = parser.usesActiveMqSyntax();
-        this.usesForeignNames = parser.usesForeignNames();
         this.requiredValues = RequiredValues.of(condition);
     }
 
@@ -134,37 +128,6 @@ public final class Selector {
      */
     public Set<String> identifiers() {
         return identifiers;
-    }
-
-    /** Returns whether the selector has {@code JMSExpiration} or {@code --}, which the first release cannot parse. */
-    public boolean usesExtensions() {
-        return usesExtensions;
-    }
-
-    /**
-     * Returns whether the selector has syntax of Classic and Artemis, such as {@code %}, a comment or joined
-     * strings, which releases before cluster level 4 cannot parse.
-     */
-    public boolean usesActiveMqSyntax() {
-        return usesActiveMqSyntax;
-    }
-
-    /**
-     * Returns whether the selector has a quoted name, or a prefix other than one {@link #CONVERT_STRINGS}, which releases
-     * before cluster level 5 cannot parse.
-     */
-    public boolean usesForeignNames() {
-        return usesForeignNames;
-    }
-
-    /**
-     * Returns the first equality with a string or a small integer that all matches satisfy, or null.
-     *
-     * @deprecated use {@link #requiredValues}
-     */
-    @Deprecated
-    public @Nullable RequiredValue requiredValue() {
-        return RequiredValue.of(condition);
     }
 
     /** Returns up to four equality or {@code IN} terms that all matches satisfy. */

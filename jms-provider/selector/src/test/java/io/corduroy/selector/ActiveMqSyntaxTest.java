@@ -52,7 +52,6 @@ class ActiveMqSyntaxTest {
         Selector selector = Selector.parse(text);
 
         assertThat(selector.matches(MESSAGE::get)).isTrue();
-        assertThat(selector.usesActiveMqSyntax()).isTrue();
     }
 
     @ParameterizedTest
@@ -70,7 +69,6 @@ class ActiveMqSyntaxTest {
         Selector selector = Selector.parse(text);
 
         assertThat(selector.matches(MESSAGE::get)).isTrue();
-        assertThat(selector.usesActiveMqSyntax()).isFalse();
     }
 
     @Test

@@ -38,7 +38,6 @@ class ConversionTest {
 
         assertThat(selector.evaluate(message)).isEqualTo(expected);
         assertThat(sliced.isMatch()).isEqualTo(expected == Truth.TRUE);
-        assertThat(selector.usesActiveMqSyntax()).isTrue();
     }
 
     @Test

@@ -32,7 +32,6 @@ class ForeignNamesTest {
         Selector selector = Selector.parse(text);
 
         assertThat(selector.matches(MESSAGE::get)).isTrue();
-        assertThat(selector.usesForeignNames()).isTrue();
     }
 
     @ParameterizedTest
@@ -41,7 +40,6 @@ class ForeignNamesTest {
         Selector selector = Selector.parse(text);
 
         assertThat(selector.matches(MESSAGE::get)).isTrue();
-        assertThat(selector.usesForeignNames()).isFalse();
     }
 
     @ParameterizedTest

@@ -204,14 +204,6 @@ final class ChannelLink<F> implements Link<F> {
     }
 
     @Override
-    public void raiseReadIdle(int silenceMs) {
-        Multiplexer<F> on = carrier;
-        if (on != null) {
-            on.socket().raiseReadIdle(silenceMs);
-        }
-    }
-
-    @Override
     public void lowerWriteIdle(int idleMs) {
         Multiplexer<F> on = carrier;
         if (on != null) {

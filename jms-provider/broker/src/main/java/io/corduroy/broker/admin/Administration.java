@@ -175,7 +175,7 @@ public final class Administration {
                             request,
                             address,
                             user,
-                            new RowPages(partition, command.requestId(), client.link.protocolVersion(), maxFrameBytes),
+                            new RowPages(partition, command.requestId(), maxFrameBytes),
                             release));
         } catch (InvalidArgumentException e) {
             release.run();

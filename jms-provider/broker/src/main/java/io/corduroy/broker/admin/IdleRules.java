@@ -67,9 +67,8 @@ record IdleRules(PartitionState state, AttachedClients clients, Deletions deleti
             return Optional.of("is a stream; delete it by name");
         }
         if (destination.isBound()) {
-            return Optional.of(
-                    (destination.settings().extras().bound() ? "is bound to a topic" : "belongs to a virtual topic")
-                            + "; delete it by name");
+            return Optional.of((destination.settings().bound() ? "is bound to a topic" : "belongs to a virtual topic")
+                    + "; delete it by name");
         }
         if (destination.scheduledCount() > 0 || state.replays().awaitsDelayed(destination)) {
             return Optional.of("has messages that are not due yet");

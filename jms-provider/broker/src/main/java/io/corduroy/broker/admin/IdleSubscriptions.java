@@ -53,7 +53,7 @@ final class IdleSubscriptions {
     }
 
     private static long limitMs(Subscription subscription) {
-        long configuredMs = subscription.destination().settings().extras().subscriptionIdleMs();
+        long configuredMs = subscription.destination().settings().subscriptionIdleMs();
         return configuredMs == 0 ? Long.MAX_VALUE : Math.max(MIN_IDLE_MS, configuredMs);
     }
 

@@ -155,7 +155,7 @@ final class OperationSteps {
                 AdminVerb.named(verb).parse(own),
                 address,
                 Permissions.ALL,
-                new RowPages(partition, requestId, link.protocolVersion(), Integer.MAX_VALUE),
+                new RowPages(partition, requestId, Integer.MAX_VALUE),
                 () -> {});
     }
 

@@ -182,10 +182,6 @@ public final class AttachedClient {
             this.partition = partition;
         }
 
-        public int protocolVersion() {
-            return protocolVersion;
-        }
-
         public void close() {
             open = false;
         }

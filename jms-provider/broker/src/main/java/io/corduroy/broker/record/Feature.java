@@ -1,66 +1,61 @@
 package io.corduroy.broker.record;
 
-import java.util.function.Function;
-
 /** What each {@link ClusterLevel} enables. Code asks for a feature instead of comparing levels. */
 public enum Feature {
-    STREAMS(2, "a stream"),
-    WILDCARDS(2, "a wildcard subscription"),
-    REPLAY(2, "a rewind"),
-    ADMIN_SERVICE(2, "the administration service"),
-    DISPATCH_HISTORY(2, "a record of each subscription's consumers"),
-    LARGE_BACKLOGS(2, "a higher limit for uncommitted, unconfirmed or delayed messages"),
-    GATHERING(3, "gathering a topic"),
-    KAFKA_CONFIGS(3, "a Kafka topic's configuration"),
-    KAFKA_TRANSACTIONS(3, "a Kafka transaction"),
-    RELEASING_SESSIONS(3, "the session of a release"),
-    PARTLY_PREPARED_BRANCHES(3, "a partly prepared branch"),
-    FAN_OUT(3, "shared state for a topic's subscriptions"),
-    LOG_IDS(3, "the log's ID in client numbers"),
-    MIRRORS(3, "a mirror"),
-    FOREIGN_IDS(4, "a sender's own JMSMessageID"),
-    CORRELATION_BYTES(4, "selecting by correlation bytes"),
-    OWN_USER_IDS(4, "a sender's own JMSXUserID"),
-    PACKED_KAFKA_STATE(4, "compact state of Kafka clients"),
-    GATEWAY(4, "a client of the gateway"),
-    PROMISED_NUMBERS(4, "opening without waiting for the disk"),
-    CONSUMER_PROTOCOL(5, "group.protocol=consumer"),
-    RESENDS_BY_USER(6, "keeping the resend IDs of users apart"),
-    DELAYED_BYTES(7, "the size of delayed messages in a checkpoint"),
-    FORWARDED_STREAM_ORDER(7, "keeping the order of a stream's messages in a queue on another log partition"),
-    SELECTOR_LOOKUP(7, "ruling out subscriptions by the values that their selectors require"),
-    BYTE_TOTALS(8, "the size of a backlog in a checkpoint"),
-    AUDITED_CHECKPOINTS(8, "trusting that release 0.7.0 has not read a checkpoint"),
-    RECORDED_FLAGS(9, "recording redelivery flags that have no count"),
-    LOG_HISTORY(9, "earlier epochs and the names of deleted destinations in a checkpoint"),
-    CORE_MESSAGE_IDS(9, "selecting by the message ID that Artemis' client shows");
+    /** A stream. */
+    STREAMS(2),
+    /** A wildcard subscription. */
+    WILDCARDS(2),
+    /** A rewind. */
+    REPLAY(2),
+    /** A record of each subscription's consumers. */
+    DISPATCH_HISTORY(2),
+    /** A higher limit for uncommitted, unconfirmed or delayed messages. */
+    LARGE_BACKLOGS(2),
+    /** Gathering a topic. */
+    GATHERING(3),
+    /** The session of a release. */
+    RELEASING_SESSIONS(3),
+    /** A partly prepared branch. */
+    PARTLY_PREPARED_BRANCHES(3),
+    /** Shared state for a topic's subscriptions. */
+    FAN_OUT(3),
+    /** The log's ID in client numbers. */
+    LOG_IDS(3),
+    /** A sender's own JMSMessageID. */
+    FOREIGN_IDS(4),
+    /** Selecting by correlation bytes. */
+    CORRELATION_BYTES(4),
+    /** Compact state of Kafka clients. */
+    PACKED_KAFKA_STATE(4),
+    /** Opening without waiting for the disk. */
+    PROMISED_NUMBERS(4),
+    /** Keeping the resend IDs of users apart. */
+    RESENDS_BY_USER(6),
+    /** The size of delayed messages in a checkpoint. */
+    DELAYED_BYTES(7),
+    /** Keeping the order of a stream's messages in a queue on another log partition. */
+    FORWARDED_STREAM_ORDER(7),
+    /** Ruling out subscriptions by the values that their selectors require. */
+    SELECTOR_LOOKUP(7),
+    /** The size of a backlog in a checkpoint. */
+    BYTE_TOTALS(8),
+    /** Trusting that release 0.7.0 has not read a checkpoint. */
+    AUDITED_CHECKPOINTS(8),
+    /** Recording redelivery flags that have no count. */
+    RECORDED_FLAGS(9),
+    /** Earlier epochs and the names of deleted destinations in a checkpoint. */
+    LOG_HISTORY(9),
+    /** Selecting by the message ID that Artemis' client shows. */
+    CORE_MESSAGE_IDS(9);
 
     private final int since;
-    private final String description;
 
-    Feature(int since, String description) {
+    Feature(int since) {
         this.since = since;
-        this.description = description;
     }
 
     public boolean isAt(int level) {
         return level >= since;
-    }
-
-    /** Throws unless the level has this feature. */
-    public <E extends Exception> void require(int level, Function<String, E> error) throws E {
-        if (!isAt(level)) {
-            throw error.apply(required());
-        }
-    }
-
-    /** The error text for a cluster without this feature. */
-    public String required() {
-        return required(description);
-    }
-
-    /** The error text for one particular use of this feature. */
-    public String required(String use) {
-        return ClusterLevel.required(use, since);
     }
 }

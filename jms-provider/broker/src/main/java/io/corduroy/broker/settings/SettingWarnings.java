@@ -72,10 +72,9 @@ public record SettingWarnings(PartitionSettings config, boolean alwaysFsyncs) {
             case DISCARD_WHEN_FULL -> when(settings.compacts(), "has no effect on a compacted stream");
             case DELETE_AFTER_IDLE ->
                 when(
-                        !IdleSettings.isDeletable(name, settings)
-                                || settings.extras().bound(),
+                        !IdleSettings.isDeletable(name, settings) || settings.bound(),
                         "has no effect on a destination that is partitioned, bound or has a layout");
-            case SUBSCRIPTION_IDLE_TIME -> when(settings.extras().subscriptionIdleMs() < 1_000, "acts as 1s");
+            case SUBSCRIPTION_IDLE_TIME -> when(settings.subscriptionIdleMs() < 1_000, "acts as 1s");
             case MAX_DELIVERIES,
                     DEAD_LETTER_QUEUE,
                     EXPIRY_QUEUE,

@@ -409,7 +409,7 @@ public final class Destination implements LaneOwner {
 
     /** Its {@code delete-after-idle}; 0 if that does not apply to it. */
     public long deleteAfterIdleMs() {
-        return IdleSettings.isDeletable(name, settings) ? settings.extras().deleteAfterIdleMs() : 0;
+        return IdleSettings.isDeletable(name, settings) ? settings.deleteAfterIdleMs() : 0;
     }
 
     /** Message counters since the leader took over. */
@@ -453,8 +453,7 @@ public final class Destination implements LaneOwner {
 
     /** Whether this queue may hold messages that bindings have moved here. */
     public boolean isBound() {
-        return isQueue()
-                && (settings.extras().bound() || VirtualQueue.of(name.name()).isPresent());
+        return isQueue() && (settings.bound() || VirtualQueue.of(name.name()).isPresent());
     }
 
     /** The number of subscriptions without the {@link #relay}. */

@@ -196,7 +196,7 @@ final class Destinations {
 
     private void indexIdleTime(Destination destination) {
         if (destination.deleteAfterIdleMs() > 0
-                || (!destination.isQueue() && destination.settings().extras().subscriptionIdleMs() > 0)) {
+                || (!destination.isQueue() && destination.settings().subscriptionIdleMs() > 0)) {
             withIdleTime.put(destination.id(), destination);
         } else {
             withIdleTime.remove(destination.id());

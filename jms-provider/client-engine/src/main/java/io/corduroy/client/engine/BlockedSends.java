@@ -2,7 +2,6 @@ package io.corduroy.client.engine;
 
 import io.corduroy.client.engine.Request.Repetition;
 import io.corduroy.protocol.ErrorCode;
-import io.corduroy.protocol.WireFeature;
 import io.corduroy.protocol.frame.ClientFrame.AwaitRoom;
 import io.corduroy.protocol.frame.ClientFrame.ExceedLimit;
 import io.corduroy.protocol.frame.ServerFrame.SendRejected;
@@ -82,13 +81,12 @@ final class BlockedSends {
         }
     }
 
-    /** Returns false if the producer has no blocked send, if its session is closing, or if the broker is too old. */
+    /** Returns false if the producer has no blocked send, or if its session is closing. */
     private boolean store(SessionState session, ProducerState producer) {
         int partition = producer.partition;
         if (!(producer.blocked() instanceof PendingSend send)
                 || session.maxBlockMs != 0
-                || !requests.isLive(partition)
-                || !WireFeature.EXCEEDED_LIMITS.isIn(requests.uplink.version(partition))) {
+                || !requests.isLive(partition)) {
             return false;
         }
         Runnable responded = producer.beginExcess(send.completion.onExceedingLimit());

@@ -27,13 +27,6 @@ final class ByteAllowance {
         this.firstBytes = prefetchBytes;
     }
 
-    /** The share opens on a leader that knows no byte limits. */
-    void openUnlimited() {
-        needed = 0;
-        received = 0;
-        limit = Long.MAX_VALUE;
-    }
-
     /** Returns the first limit. */
     long open(long bufferedBytes, int shares, long newFirstBytes) {
         firstBytes = newFirstBytes;

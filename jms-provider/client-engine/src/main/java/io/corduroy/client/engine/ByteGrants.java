@@ -1,6 +1,5 @@
 package io.corduroy.client.engine;
 
-import io.corduroy.protocol.WireFeature;
 import io.corduroy.protocol.consumer.ConsumerOptions;
 import io.corduroy.protocol.frame.ClientFrame;
 import java.util.List;
@@ -16,12 +15,9 @@ import java.util.function.IntConsumer;
  */
 record ByteGrants(PendingRequests requests, EngineOutbox outbox, IntConsumer onLoanEnded) {
 
-    /** Adds the first byte limit to the options that a share opens with, if its leader knows byte limits. */
+    /** Adds the first byte limit to the options that a share opens with. */
     ConsumerOptions withLimit(ConsumerState share, ConsumerOptions options) {
-        if (!WireFeature.BYTE_LIMITS.isIn(requests.uplink.version(share.partition()))) {
-            share.bytes.openUnlimited();
-            return options;
-        }
+
         boolean mayHaveSeveral =
                 share.window.isOfSeveral() || share.destination.isStream() || share.destination.isWildcard();
         // Without prefetch, the consumer keeps only the message that it waits for.

@@ -145,7 +145,7 @@ public final class ClientEngine extends ConnectionEngine {
 
     /**
      * Has the sends that are blocked now stored beyond their destination's limit, so that they leave memory; see {@link
-     * SendCompletion#onExceedingLimit}. A broker before protocol version 7 keeps them blocked.
+     * SendCompletion#onExceedingLimit}.
      */
     public void storeBlockedSends() {
         blockedSends.storeAll();

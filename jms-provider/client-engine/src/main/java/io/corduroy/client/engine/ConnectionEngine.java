@@ -116,22 +116,9 @@ public abstract sealed class ConnectionEngine permits ClientEngine {
         registry.findSession(sessionId).ifPresentOrElse(session -> session.whenAcknowledged(action), action);
     }
 
-    /** The protocol version spoken with a partition's leader. */
-    public int version(int partition) {
-        return uplink.version(partition);
-    }
-
-    /**
-     * Whether the unconfirmed sends and acknowledgments exceed about this size.
-     *
-     * @deprecated the client no longer needs it; it visits every unconfirmed send
-     */
-    @Deprecated
-    public boolean hasMoreUnconfirmedThan(long limitBytes) {
-        return registry.sessions().stream()
-                        .mapToLong(SessionState::unconfirmedBytes)
-                        .sum()
-                > limitBytes;
+    /** Whether there is an open link to a partition's leader. */
+    public boolean isLinked(int partition) {
+        return uplink.isLinked(partition);
     }
 
     /** Whether no send or acknowledgment is unconfirmed, no transaction is open, and no consumer holds a message or is exclusive. */
@@ -214,9 +201,9 @@ public abstract sealed class ConnectionEngine permits ClientEngine {
         return registry.partitions();
     }
 
-    /** The protocol version of the node that serves requests to partition 0; 0 while there is no connection. */
-    public int protocolVersion() {
-        return uplink.isReady() ? uplink.version(0) : 0;
+    /** Whether a node can be sent requests to partition 0. */
+    public boolean isConnected() {
+        return uplink.isReady();
     }
 
     /** The log ID of the first partition, which identifies the broker or cluster. */

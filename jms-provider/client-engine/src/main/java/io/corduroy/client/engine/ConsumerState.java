@@ -239,11 +239,6 @@ final class ConsumerState {
         hasGranted |= count > 0;
     }
 
-    /** Grants credit beyond the window, so that released messages can be redelivered while it is full. */
-    void onExtraCredit(long count) {
-        granted += count;
-    }
-
     void onDelivered(Delivery delivery) {
         long sequence = ShareSequence.inLane(delivery.sequence());
         held.add(delivery.lane(), sequence);

@@ -3,7 +3,6 @@ package io.corduroy.client.engine;
 import io.corduroy.client.engine.Request.Repetition;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.LaneRange;
-import io.corduroy.protocol.WireFeature;
 import io.corduroy.protocol.codec.FrameCheck;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer.Mode;
@@ -79,14 +78,7 @@ final class Consumers {
     private void openAll(ConsumerSpec spec, Completion<Nothing> completion) {
         DestinationState home = opener.destination(spec.destination(), true);
         int shares = opener.layoutOf(home).size();
-        if (spec.options().browsesDelayed()
-                && opener.layoutOf(home).partitions().stream()
-                        .anyMatch(partition -> opener.lacks(partition, WireFeature.DELAYED_BROWSING))) {
-            completion.onFailed(Failure.refused(
-                    ErrorCode.UNSUPPORTED_VERSION,
-                    "the server runs an older release, which cannot browse delayed messages; upgrade it first"));
-            return;
-        }
+
         if (spec.mode().isBrowser() && spec.options().browsedPartition().isPresent()) {
             browseShare(spec, home, shares, completion);
             return;

@@ -1,6 +1,5 @@
 package io.corduroy.client.engine;
 
-import io.corduroy.protocol.WireFeature;
 import io.corduroy.protocol.frame.ClientFrame;
 import java.util.ArrayList;
 import java.util.List;
@@ -75,9 +74,7 @@ final class Credits {
 
     /** Has the prefetch recalled now: a competitor that opens could not take it after it has received a later message. */
     void returnHoard(ConsumerState share) {
-        if (share.competes()
-                && isReachable(share)
-                && WireFeature.SUSPENSION.isIn(requests.uplink.version(share.partition()))) {
+        if (share.competes() && isReachable(share)) {
             suspend(List.of(share));
         }
     }
@@ -86,21 +83,10 @@ final class Credits {
         return share.state == ConsumerState.State.OPEN && requests.isLive(share.partition());
     }
 
-    /** Makes room for redeliveries from a broker below protocol version 3, which does not recall the prefetch for them. */
-    void grantExtra(ConsumerState consumer, long count) {
-        if (consumer.takesDeliveries()
-                && isFlowing(consumer)
-                && consumer.spec.prefetch() > 0
-                && !WireFeature.ORDERED_REDELIVERY.isIn(requests.uplink.version(consumer.partition()))) {
-            consumer.onExtraCredit(count);
-            sendCredit(consumer, count);
-        }
-    }
-
-    /** Reports the message that the application gets; returns false if the broker is unreachable or too old. */
+    /** Reports the message that the application gets; returns false if the broker is unreachable. */
     boolean reportProcessing(Delivery delivery) {
         int partition = delivery.partition();
-        if (!requests.isLive(partition) || !WireFeature.PROCESSING_REPORTS.isIn(requests.uplink.version(partition))) {
+        if (!requests.isLive(partition)) {
             return false;
         }
         int wireId = registry.share(delivery.consumerId(), ShareSequence.shareOf(delivery.sequence()))
@@ -113,7 +99,7 @@ final class Credits {
 
     Optional<ReceiptRoute> receiptRouteOf(Delivery delivery) {
         int partition = delivery.partition();
-        if (!requests.isLive(partition) || !WireFeature.RECEIPTS.isIn(requests.uplink.version(partition))) {
+        if (!requests.isLive(partition)) {
             return Optional.empty();
         }
         return registry.share(delivery.consumerId(), ShareSequence.shareOf(delivery.sequence()))
@@ -169,9 +155,7 @@ final class Credits {
     }
 
     private boolean isSuspended(ConsumerState consumer) {
-        return stopped
-                && consumer.competes()
-                && WireFeature.SUSPENSION.isIn(requests.uplink.version(consumer.partition()));
+        return stopped && consumer.competes();
     }
 
     private void sendCredit(ConsumerState consumer, long count) {

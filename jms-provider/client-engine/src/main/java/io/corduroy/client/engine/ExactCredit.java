@@ -1,6 +1,5 @@
 package io.corduroy.client.engine;
 
-import io.corduroy.protocol.WireFeature;
 import io.corduroy.protocol.frame.ClientFrame;
 import java.util.List;
 
@@ -32,8 +31,7 @@ record ExactCredit(PendingRequests requests, Registry registry, ByteGrants bytes
         return share.window.exact
                 && share.window.isOfSeveral()
                 && share.state == ConsumerState.State.OPEN
-                && requests.isLive(share.partition())
-                && WireFeature.WATCHES.isIn(requests.uplink.version(share.partition()));
+                && requests.isLive(share.partition());
     }
 
     private List<ConsumerState> served(int consumerId) {

@@ -100,7 +100,7 @@ final class Links {
         boolean helloSent;
 
         boolean open;
-        int version = ProtocolVersion.V1;
+        int version = ProtocolVersion.OLDEST;
 
         NodeLink(int number, String address, int node) {
             this.number = number;
@@ -182,7 +182,13 @@ final class Links {
     /** The protocol version of the link to a partition's leader, or of the first link for 0; the oldest if there is none. */
     int version(int partition) {
         NodeLink link = partition == 0 ? first : linkOf(partition);
-        return link == null ? ProtocolVersion.V1 : link.version;
+        return link == null ? ProtocolVersion.OLDEST : link.version;
+    }
+
+    /** Whether there is an open link to a partition's leader. */
+    boolean isLinked(int partition) {
+        NodeLink link = linkOf(partition);
+        return link != null && link.open;
     }
 
     int linkTo(int partition) {

@@ -26,7 +26,6 @@ final class ProducerState {
         OPEN
     }
 
-    private static final int SEND_HEAD_BYTES = 32;
     private static final ProducerIdentity UNKNOWN = new ProducerIdentity(0, 0);
 
     final int sessionId;
@@ -381,12 +380,5 @@ final class ProducerState {
             allowance += isThrottled() ? 1 : 0;
             head.complete(identity);
         }
-    }
-
-    /** About how many bytes were sent and are not confirmed. */
-    long unconfirmedBytes() {
-        return unconfirmed.stream()
-                .mapToLong(send -> SEND_HEAD_BYTES + send.bytes())
-                .sum();
     }
 }

@@ -52,14 +52,8 @@ record Releases(
         ConsumerState consumer = found.get();
         acknowledgments.sendOf(consumer.spec.sessionId());
         submit(consumer, reason, ranges, completion);
-        long count = ranges.stream().mapToLong(LaneRange::count).sum();
-        if (reason == Reason.DEAD) {
-            return; // they do not come back, so they need no credit
-        }
-        if (reason.isSeen()) {
-            credits.grantExtra(consumer, count);
-        } else {
-            consumer.window.onTaken(count);
+        if (!reason.isSeen()) {
+            consumer.window.onTaken(ranges.stream().mapToLong(LaneRange::count).sum());
             credits.grantAll(consumer.id(), false);
         }
     }

@@ -71,11 +71,6 @@ final class ResourceOpener {
         return attachment.isLive();
     }
 
-    /** Whether a partition is attached, and gives closes and deletions their effect before it has committed them. */
-    boolean respondsEarly(int partition) {
-        return requests.isLive(partition) && WireFeature.EARLY_RESPONSES.isIn(uplink.version(partition));
-    }
-
     /** Completes when a partition has executed the earlier requests. It drains a consumer that does not exist. */
     void whenExecuted(int partition, Completion<Nothing> completion) {
         submit(partition, Repetition.REPEATED, id -> new ClientFrame.Drain(partition, id, 0), completion);
@@ -151,7 +146,7 @@ final class ResourceOpener {
         registry.forget(name);
         // Repeating is safe because the name is never reused.
         submitDeletion(name, partition, Map.of(), first);
-        if (respondsEarly(partition)) {
+        if (requests.isLive(partition)) {
             whenExecuted(partition, first);
         }
     }

@@ -3,7 +3,6 @@ package io.corduroy.client.engine;
 import io.corduroy.client.engine.Request.Repetition;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.LaneRange;
-import io.corduroy.protocol.WireFeature;
 import io.corduroy.protocol.consumer.ConsumerOptions;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame.Attached;
@@ -323,9 +322,7 @@ final class Resumption {
     /** Tells a new leader which of those earlier messages the consumer would still get in order. */
     private void reportReleased(ConsumerState consumer) {
         List<LaneRange> released = consumer.released();
-        if (consumer.takesDeliveries()
-                && !released.isEmpty()
-                && WireFeature.ORDERED_REDELIVERY.isIn(requests.uplink.version(consumer.partition()))) {
+        if (consumer.takesDeliveries() && !released.isEmpty()) {
             report(
                     consumer,
                     "releases",
@@ -367,21 +364,16 @@ final class Resumption {
                 && !consumer.spec.subscription().kind().isDurable()) {
             options = options.withExtendsWildcard();
         }
-        if (!opening
-                && consumer.competes()
-                && !consumer.hasGranted()
-                && WireFeature.SUSPENSION.isIn(requests.uplink.version(consumer.partition()))) {
+        if (!opening && consumer.competes() && !consumer.hasGranted()) {
             options = options.withNoCreditYet();
         }
         if (!opening
                 && consumer.spec.subscription().kind().isDurable()
-                && !consumer.destination.name.kind().isQueue()
-                && WireFeature.REOPENED_SUBSCRIPTIONS.isIn(requests.uplink.version(consumer.partition()))) {
+                && !consumer.destination.name.kind().isQueue()) {
             options = options.withReopens();
         }
         List<LaneRange> seenClaims = consumer.seenClaims();
-        if (!seenClaims.isEmpty()
-                && WireFeature.ORDERED_REDELIVERY.isIn(requests.uplink.version(consumer.partition()))) {
+        if (!seenClaims.isEmpty()) {
             options = options.withSeenClaims(seenClaims);
         }
         return options.map();

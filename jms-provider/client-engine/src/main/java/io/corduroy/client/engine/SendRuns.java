@@ -29,7 +29,7 @@ public final class SendRuns {
     /**
      * Passes a frame on, or keeps it until {@link #flush}.
      *
-     * @param acceptsRuns whether the link's peer knows the frame
+     * @param acceptsRuns whether runs are worth it on this link
      */
     public void send(int link, ClientFrame frame, boolean acceptsRuns) {
         if (!acceptsRuns || !(frame instanceof Send send) || send.message().remaining() > tuning.maxJoinedBytes()) {

@@ -9,7 +9,6 @@ import java.util.TreeMap;
 
 /** A session: its producers by partition, its transaction, and the acknowledgments that its close waits for. */
 final class SessionState {
-    private static final int ACKNOWLEDGMENT_BYTES = 20;
 
     final int id;
     final NavigableMap<Integer, ProducerState> producers = new TreeMap<>();
@@ -130,14 +129,6 @@ final class SessionState {
                 && branchWork.isEmpty()
                 && ended.map(TransactionState::isOver).orElse(true)
                 && producers.values().stream().allMatch(ProducerState::isIdle);
-    }
-
-    /** About how many bytes of sends and acknowledgments are not confirmed. */
-    long unconfirmedBytes() {
-        return (long) ACKNOWLEDGMENT_BYTES * unconfirmedAcknowledgments
-                + producers.values().stream()
-                        .mapToLong(ProducerState::unconfirmedBytes)
-                        .sum();
     }
 
     /** Runs an action once no acknowledgment is unconfirmed. */

@@ -72,7 +72,7 @@ final class Sessions {
         if (unawaited >= registry.tuning.maxUnawaitedCloses()
                 || !session.isIdle()
                 || !consumers.stream().allMatch(each -> each.closedEmpty)
-                || !requests.attachments().stream().allMatch(each -> opener.respondsEarly(each.partition))) {
+                || !requests.attachments().stream().allMatch(each -> requests.isLive(each.partition))) {
             closeDurably(session, completion);
             return;
         }

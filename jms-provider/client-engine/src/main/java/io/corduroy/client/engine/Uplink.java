@@ -178,6 +178,10 @@ final class Uplink {
         return links.version(partition);
     }
 
+    boolean isLinked(int partition) {
+        return links.isLinked(partition);
+    }
+
     /** The number of the link to an attached partition. */
     int linkTo(int partition) {
         return links.linkTo(partition);

@@ -5,6 +5,7 @@ import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.MetadataImage;
 import io.corduroy.protocol.Origin;
+import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
 import java.nio.ByteBuffer;
@@ -76,7 +77,6 @@ public final class BrokerTwin extends RecordingOutbox implements ClientFrame.Han
 
     final ClientEngine engine;
     long nowMs = 1_000;
-    int protocolVersion = 1;
 
     /** The response to an administrative request. */
     Function<ClientFrame.Admin, List<Map<String, String>>> adminRows =
@@ -312,8 +312,8 @@ public final class BrokerTwin extends RecordingOutbox implements ClientFrame.Han
                 IntStream.rangeClosed(1, partitions)
                         .mapToObj(number -> new MetadataImage.PartitionInfo(number, 1, "", 1, LOG_ID))
                         .toList());
-        response(
-                new ServerFrame.Welcome(protocolVersion, 1, image, 4 << 20, 1 << 30, CHUNK_BYTES, CHUNK_BYTES, 10_000));
+        response(new ServerFrame.Welcome(
+                ProtocolVersion.NEWEST, 1, image, 4 << 20, 1 << 30, CHUNK_BYTES, CHUNK_BYTES, 10_000));
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.MetadataImage;
 import io.corduroy.protocol.MetadataImage.PartitionInfo;
+import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ClientFrame.Attach;
 import io.corduroy.protocol.frame.ClientFrame.Command;
@@ -234,7 +235,7 @@ final class ClusterTwin implements EngineOutbox {
 
     private void hear(int link, int node, ClientFrame frame) {
         if (!(frame instanceof Command command)) {
-            say(link, new Welcome(1, node, image(), 4 << 20, 1 << 30, 1_000, 1_000, 0));
+            say(link, new Welcome(ProtocolVersion.NEWEST, node, image(), 4 << 20, 1 << 30, 1_000, 1_000, 0));
             return;
         }
         int partition = command.partition();

@@ -102,7 +102,8 @@ class ConsumersTest extends EngineFixture {
         engine.drain(1, Completion.ignored());
         broker.run();
 
-        assertThat(said).containsExactly(once, once);
+        Map<String, String> options = Map.of("max-deliveries", "1", "consumer.byte-limit", "1000");
+        assertThat(said).containsExactly(options, options);
     }
 
     @Test
@@ -217,24 +218,6 @@ class ConsumersTest extends EngineFixture {
 
         assertThat(broker.delivered).hasSize(1);
         assertThat(broker.delivered.get(0).deliveryCount()).isEqualTo(1);
-    }
-
-    @Test
-    void makesRoomForWhatIsReleasedThoughTheWindowIsFull() {
-        connect();
-        for (int i = 0; i < 4; i++) {
-            send("m" + i);
-        }
-        openConsumer(1, 2);
-        broker.run();
-        engine.taken(1, 2);
-        broker.run();
-
-        engine.release(1, true, List.of(new LaneRange(4, 0, 1)), Completion.ignored());
-        broker.run();
-
-        assertThat(broker.delivered).extracting(Delivery::sequence).containsExactly(0L, 1L, 2L, 3L, 0L, 1L);
-        assertThat(broker.delivered.get(4).deliveryCount()).isEqualTo(2);
     }
 
     @Test

@@ -25,7 +25,7 @@ class FailurePathsTest extends EngineFixture {
 
     @Test
     void aGroupCallWithAnUnexpectedResponseFails() {
-        broker.protocolVersion = 2;
+
         open();
         Outcome<ByteBuffer> outcome = new Outcome<>();
 

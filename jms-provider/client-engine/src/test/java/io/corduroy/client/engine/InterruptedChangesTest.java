@@ -29,7 +29,7 @@ class InterruptedChangesTest extends EngineFixture {
     }
 
     private void loseResponseTo(AdminVerb verb) {
-        broker.protocolVersion = 2;
+
         open();
         broker.cutAfter = once(frame ->
                 frame instanceof ClientFrame.Admin admin && admin.verb().equals(verb.key()));
@@ -65,7 +65,7 @@ class InterruptedChangesTest extends EngineFixture {
     @Test
     void aStreamWithOnePartitionIsAlteredByADecision() {
         List<String> verbs = new ArrayList<>();
-        broker.protocolVersion = 2;
+
         broker.adminRows = command -> {
             verbs.add(command.verb());
             return List.of(Map.of("stream", "true", "partitions", "1"));

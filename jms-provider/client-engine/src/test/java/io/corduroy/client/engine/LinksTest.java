@@ -8,6 +8,7 @@ import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.MetadataImage;
 import io.corduroy.protocol.MetadataImage.PartitionInfo;
+import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ClientFrame.Admin;
 import io.corduroy.protocol.frame.ClientFrame.Attach;
@@ -60,7 +61,18 @@ class LinksTest {
         links = links(clientId);
         links.connect(UPLINK, "host1:1");
         assertThat(links.onOpened(1)).isTrue();
-        links.send(UPLINK, new Hello(1, 1, new ClientInstanceId(1, 2), clientId, "", "", 0, true, ""));
+        links.send(
+                UPLINK,
+                new Hello(
+                        ProtocolVersion.OLDEST,
+                        ProtocolVersion.NEWEST,
+                        new ClientInstanceId(1, 2),
+                        clientId,
+                        "",
+                        "",
+                        0,
+                        true,
+                        ""));
         List<ServerFrame> passed = links.onFrame(1, welcome(1, leaders), 0);
         network.said.clear();
         return passed;
@@ -73,7 +85,7 @@ class LinksTest {
     }
 
     private Welcome welcome(int node, int... leaders) {
-        return new Welcome(1, node, image(leaders), 1, 1, 1, 1, 0);
+        return new Welcome(ProtocolVersion.NEWEST, node, image(leaders), 1, 1, 1, 1, 0);
     }
 
     private MetadataImage image(int... leaders) {

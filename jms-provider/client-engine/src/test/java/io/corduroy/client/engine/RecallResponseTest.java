@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class RecallResponseTest extends EngineFixture {
     @Test
     void anExpiredMessageAndARepeatedResponseAreUnsolicited() {
-        broker.protocolVersion = 2;
+
         connect();
         openConsumer(1, 10);
         send("a");
@@ -25,7 +25,7 @@ class RecallResponseTest extends EngineFixture {
         broker.run();
 
         assertThat(broker.received)
-                .filteredOn(ClientFrame.Release.class::isInstance)
+                .filteredOn(frame -> frame instanceof ClientFrame.Release release && !release.isReport())
                 .extracting(frame -> ((ClientFrame.Release) frame).unsolicited())
                 .containsExactly(true, false, true);
     }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.Origin;
-import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
 import java.util.List;
@@ -17,7 +16,7 @@ class ReleaseReportTest extends EngineFixture {
 
     @Test
     void theReportHasEveryRange() {
-        List<LaneRange> rolledBack = rollBackEveryOther(ProtocolVersion.V3);
+        List<LaneRange> rolledBack = rollBackEveryOther();
 
         broker.restart();
         broker.run();
@@ -25,19 +24,8 @@ class ReleaseReportTest extends EngineFixture {
         assertThat(reports()).containsExactly(rolledBack);
     }
 
-    @Test
-    void anOlderServerGetsNoReport() {
-        rollBackEveryOther(ProtocolVersion.V2);
-
-        broker.restart();
-        broker.run();
-
-        assertThat(reports()).isEmpty();
-    }
-
     /** The broker does not hold these messages, so it redelivers none. */
-    private List<LaneRange> rollBackEveryOther(int version) {
-        broker.protocolVersion = version;
+    private List<LaneRange> rollBackEveryOther() {
         connect();
         openConsumer(1, 2 * RANGES);
         broker.run();

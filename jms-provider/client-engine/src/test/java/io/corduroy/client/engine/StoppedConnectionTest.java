@@ -2,20 +2,13 @@ package io.corduroy.client.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.corduroy.protocol.ProtocolVersion;
-import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A connection that is not started holds neither messages nor credit. */
 class StoppedConnectionTest extends EngineFixture {
-    @BeforeEach
-    void speakVersion2() {
-        broker.protocolVersion = ProtocolVersion.V2;
-    }
 
     @ParameterizedTest
     @ValueSource(ints = {0, 10})
@@ -50,19 +43,6 @@ class StoppedConnectionTest extends EngineFixture {
         broker.run();
 
         assertThat(broker.unseen).isEmpty();
-    }
-
-    @Test
-    void aBrokerOfVersion1IsNotTold() {
-        broker.protocolVersion = ProtocolVersion.V1;
-        connect();
-        openConsumer(1, 10);
-        broker.run();
-
-        engine.stop();
-        broker.run();
-
-        assertThat(broker.sent(ClientFrame.Suspend.class)).isZero();
     }
 
     @Test

@@ -1,7 +1,6 @@
 package io.corduroy.client.config;
 
 import io.corduroy.protocol.NearestName;
-import io.corduroy.protocol.WireFeature;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.message.SenderProperties;
 import java.util.ArrayList;
@@ -108,10 +107,7 @@ public record JmsxProperties(Set<String> names) {
     public record Sender(String user, boolean required, boolean verified) {
         public static Sender of(ServerFrame.Welcome welcome) {
             boolean named = !welcome.user().isEmpty();
-            return new Sender(
-                    welcome.user(),
-                    named && welcome.userIdRequired(),
-                    named || welcome.userIdRequired() || !WireFeature.OWN_USER_IDS.isIn(welcome.version()));
+            return new Sender(welcome.user(), named && welcome.userIdRequired(), named || welcome.userIdRequired());
         }
     }
 }

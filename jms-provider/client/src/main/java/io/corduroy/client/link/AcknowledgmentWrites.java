@@ -3,7 +3,6 @@ package io.corduroy.client.link;
 import io.corduroy.client.engine.ClientEngine;
 import io.corduroy.client.engine.Delivery;
 import io.corduroy.client.engine.ReceiptRoute;
-import io.corduroy.protocol.WireFeature;
 import io.corduroy.protocol.frame.Frame;
 import io.corduroy.transport.Link;
 import io.corduroy.transport.Link.Transmission;
@@ -88,8 +87,8 @@ final class AcknowledgmentWrites {
         }
 
         void awaitTransmission(Link<Frame> link) {
-            // A version 1 server returns no marks, so only its confirmation shows what it has read.
-            if (!WireFeature.CHANNELS.isIn(engine.version(partition)) || sharing.isLeaving(link)) {
+            // Without a link no mark returns, so only the confirmation shows what the broker has read.
+            if (!engine.isLinked(partition) || sharing.isLeaving(link)) {
                 engine.whenAcknowledged(sessionId, action);
             } else if (sharing.beginLeaving(link)) {
                 // The confirmation shows that the broker has read all earlier acknowledgments too.

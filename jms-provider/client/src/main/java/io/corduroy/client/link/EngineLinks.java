@@ -8,7 +8,6 @@ import io.corduroy.client.engine.Delivery;
 import io.corduroy.client.engine.SendRuns;
 import io.corduroy.client.oauth.TokenCache;
 import io.corduroy.protocol.ErrorCode;
-import io.corduroy.protocol.WireFeature;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.Frame;
 import io.corduroy.protocol.frame.Heartbeat;
@@ -41,7 +40,7 @@ final class EngineLinks {
     private final TokenLogin.@Nullable Shared tokenLogins;
 
     private final Map<Integer, EngineLink> links = new HashMap<>();
-    private final Heartbeats heartbeats = new Heartbeats();
+
     private final SendRuns runs = new SendRuns(this::write);
     private final List<Frame> gathered = new ArrayList<>();
     private @Nullable Link<Frame> gatheredFor;
@@ -157,11 +156,12 @@ final class EngineLinks {
         Link<Frame> link = link(number);
         if (link != null) {
             link.raiseFrameLimit();
-            if (WireFeature.BYPASSES.isIn(welcome.version())) {
-                link.allowBypass();
-            }
+            link.allowBypass();
             status.onLinkInUse(link);
-            heartbeats.onWelcome(link, welcome);
+            link.setReadIdle(Heartbeat.MISSED_AT_MOST * welcome.heartbeatMs());
+            if (welcome.heartbeatMs() != 0) {
+                link.lowerWriteIdle(welcome.heartbeatMs());
+            }
         }
     }
 
@@ -202,7 +202,6 @@ final class EngineLinks {
         private @Nullable Link<Frame> link;
         private @Nullable TokenLogin login;
         private long openedMs;
-        private boolean acceptsRuns;
 
         EngineLink(int number) {
             this.number = number;
@@ -229,23 +228,19 @@ final class EngineLinks {
         public void onFrame(Link<Frame> from, Frame frame) {
             try {
                 if (executor.enter()) {
-                    read(from, frame);
+                    read(frame);
                 }
             } catch (Error e) {
                 executor.onError(e);
             }
         }
 
-        private void read(Link<Frame> from, Frame frame) {
+        private void read(Frame frame) {
             receipts.onFrame(frame);
-            if (frame instanceof ServerFrame.Refused refusal && heartbeats.takeTimeout(refusal)) {
-                from.close(refusal.text());
-            } else if (frame instanceof ServerFrame received && links.get(number) == this) {
+            if (frame instanceof ServerFrame received && links.get(number) == this) {
                 status.onFrame();
                 requests.onReceived(received);
-                if (received instanceof ServerFrame.Welcome welcome) {
-                    acceptsRuns = connector.isRemote() && WireFeature.SEND_RUNS.isIn(welcome.version());
-                }
+
                 if (received instanceof ServerFrame.Welcome welcome && welcome.timeMs() != 0) {
                     brokerClock = brokerClock.withSample(
                             welcome.timeMs(), nowMs() - openedMs, connector.wallClockMs(), nowMs());
@@ -265,7 +260,7 @@ final class EngineLinks {
             runs.send(
                     number,
                     login != null && frame instanceof ClientFrame.Hello hello ? login.withToken(hello) : frame,
-                    acceptsRuns);
+                    connector.isRemote());
         }
 
         @Override

@@ -5,7 +5,6 @@ import io.corduroy.client.config.ClientOptions;
 import io.corduroy.client.error.JmsExceptions;
 import io.corduroy.client.url.VmBrokers;
 import io.corduroy.protocol.EmbeddedNodes;
-import io.corduroy.protocol.WireFeature;
 import io.corduroy.protocol.codec.ProtocolCodec;
 import io.corduroy.protocol.frame.Frame;
 import io.corduroy.protocol.frame.Heartbeat;
@@ -53,14 +52,8 @@ public interface LinkConnector extends AutoCloseable {
         return url.scheme() == BrokerUrl.Scheme.EMBEDDED ? embedded(url, options) : overTcp(url, options, factory);
     }
 
-    private static boolean announcesChannels(Frame frame) {
-        return frame instanceof ServerFrame.Welcome welcome && WireFeature.CHANNELS.isIn(welcome.version());
-    }
-
     private static boolean keepsSocket(Frame frame) {
-        return frame instanceof ServerFrame.Welcome welcome
-                && WireFeature.KEPT_SOCKETS.isIn(welcome.version())
-                && ClientLoops.expectsConnection();
+        return frame instanceof ServerFrame.Welcome && ClientLoops.expectsConnection();
     }
 
     private static LinkConnector overTcp(BrokerUrl url, ClientOptions options, Object factory) throws JMSException {
@@ -95,7 +88,7 @@ public interface LinkConnector extends AutoCloseable {
                         loop,
                         InetSocketAddress.createUnresolved(host, port),
                         sharing.group(),
-                        LinkConnector::announcesChannels,
+                        ServerFrame.Welcome.class::isInstance,
                         LinkConnector::keepsSocket,
                         handler);
             }

@@ -5,7 +5,6 @@ import io.corduroy.client.oauth.TokenCache;
 import io.corduroy.client.oauth.TokenException;
 import io.corduroy.protocol.AccessTokens;
 import io.corduroy.protocol.ErrorCode;
-import io.corduroy.protocol.WireFeature;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.Frame;
 import io.corduroy.protocol.frame.ServerFrame;
@@ -111,7 +110,7 @@ final class TokenLogin implements LinkHandler<Frame> {
     /** A server without authentication names no user, and needs no renewal. */
     private void onWelcome(Link<Frame> link, ServerFrame.Welcome welcome) {
         connection.refused = null;
-        if (WireFeature.TOKEN_RENEWAL.isIn(welcome.version()) && !welcome.user().isEmpty()) {
+        if (!welcome.user().isEmpty()) {
             connection.user = welcome.user();
             onAccepted(link);
         }

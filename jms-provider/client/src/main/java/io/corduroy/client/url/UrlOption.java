@@ -49,10 +49,7 @@ public record UrlOption(String name, String defaultValue, String description) {
                     "Maximum number of messages buffered per consumer. With 0, each receive fetches one. A consumer of a queue or stream with several"
                             + " partitions can buffer up to twice as many, plus one for each partition. Readers of a stream ignore this option."),
             new UrlOption("prefetchBytes", "4194304", "Approximate maximum number of bytes buffered per consumer."),
-            new UrlOption(
-                    "sendWindow",
-                    "8192",
-                    "Maximum number of unconfirmed sends per session, up to 8192. Below cluster level 2, at most 1024 are used."),
+            new UrlOption("sendWindow", "8192", "Maximum number of unconfirmed sends per session, up to 8192."),
             new UrlOption("sendWindowBytes", "8388608", "Maximum number of unconfirmed bytes per session."),
             new UrlOption(
                     "sendSync",

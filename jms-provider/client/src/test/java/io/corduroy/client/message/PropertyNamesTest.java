@@ -8,6 +8,7 @@ import io.corduroy.client.compression.BodyCompression;
 import io.corduroy.client.config.JmsxProperties;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.MetadataImage;
+import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.frame.ServerFrame.Welcome;
 import io.corduroy.protocol.message.EncodedMessage;
 import jakarta.jms.JMSException;
@@ -134,11 +135,10 @@ class PropertyNamesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"3, false, false", "4, true, false", "4, false, true"})
-    void anAnonymousSendersUserIdIsSentOnlyWhereEveryNodeAcceptsIt(int version, boolean required, boolean sent)
-            throws JMSException {
+    @CsvSource({"true, false", "false, true"})
+    void anAnonymousSendersUserIdIsSentOnlyWhereEveryNodeAcceptsIt(boolean required, boolean sent) throws JMSException {
         JmsxProperties.Sender sender = JmsxProperties.Sender.of(new Welcome(
-                version,
+                ProtocolVersion.NEWEST,
                 1,
                 new MetadataImage(1, List.of()),
                 1 << 20,

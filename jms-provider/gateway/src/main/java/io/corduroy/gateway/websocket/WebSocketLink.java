@@ -169,11 +169,6 @@ public final class WebSocketLink implements Link<ByteBuffer> {
     }
 
     @Override
-    public void raiseReadIdle(int silenceMs) {
-        socket.raiseReadIdle(silenceMs);
-    }
-
-    @Override
     public void lowerWriteIdle(int idleMs) {
         socket.lowerWriteIdle(idleMs);
     }

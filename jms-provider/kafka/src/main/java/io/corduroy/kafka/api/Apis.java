@@ -4,7 +4,6 @@ import io.corduroy.server.heap.Heap;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import org.apache.kafka.common.message.ApiVersionsResponseData.ApiVersion;
 import org.apache.kafka.common.message.ApiVersionsResponseData.ApiVersionCollection;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -16,7 +15,6 @@ public final class Apis {
     private record Api(int minVersion, int maxVersion, ApiHandler<ApiMessage> handler) {}
 
     private final Map<ApiKeys, Api> byKey = new EnumMap<>(ApiKeys.class);
-    private final Map<ApiKeys, BooleanSupplier> conditions = new EnumMap<>(ApiKeys.class);
     private final ListenerState state;
 
     public Apis(Heap heap) {
@@ -37,33 +35,20 @@ public final class Apis {
         }
     }
 
-    /** Serves and advertises an API only while a condition holds. Any thread may ask that. */
-    public void restrict(ApiKeys key, BooleanSupplier condition) {
-        conditions.put(key, condition);
-    }
-
-    private boolean isEnabled(ApiKeys key) {
-        return conditions.getOrDefault(key, () -> true).getAsBoolean();
-    }
-
     /** Empty if the API or its version is not served. */
     public Optional<ApiHandler<ApiMessage>> handler(ApiKeys key, short version) {
         return Optional.ofNullable(byKey.get(key))
-                .filter(api -> version >= api.minVersion() && version <= api.maxVersion() && isEnabled(key))
+                .filter(api -> version >= api.minVersion() && version <= api.maxVersion())
                 .map(Api::handler);
     }
 
     /** A new collection of the versions to advertise. */
     public ApiVersionCollection versions() {
         ApiVersionCollection versions = new ApiVersionCollection();
-        byKey.forEach((key, api) -> {
-            if (isEnabled(key)) {
-                versions.add(new ApiVersion()
-                        .setApiKey(key.id)
-                        .setMinVersion((short) api.minVersion())
-                        .setMaxVersion((short) api.maxVersion()));
-            }
-        });
+        byKey.forEach((key, api) -> versions.add(new ApiVersion()
+                .setApiKey(key.id)
+                .setMinVersion((short) api.minVersion())
+                .setMaxVersion((short) api.maxVersion())));
         return versions;
     }
 }

@@ -1,6 +1,5 @@
 package io.corduroy.kafka.group;
 
-import io.corduroy.broker.record.Feature;
 import io.corduroy.kafka.api.Brokers;
 import io.corduroy.kafka.api.Call;
 import io.corduroy.kafka.api.Futures;
@@ -31,22 +30,12 @@ public final class Coordinators {
 
     private Coordinators() {}
 
-    static FindCoordinatorResponseData find(Brokers brokers, int level, Call call, FindCoordinatorRequestData request) {
+    static FindCoordinatorResponseData find(Brokers brokers, Call call, FindCoordinatorRequestData request) {
         boolean ofTransaction = request.keyType() == CoordinatorType.TRANSACTION.id();
         if (!ofTransaction && request.keyType() != CoordinatorType.GROUP.id()) {
             return notFound(Errors.UNSUPPORTED_VERSION, "Corduroy has coordinators for groups and transactions only");
         }
-        if (ofTransaction && level == 0) {
-            return notFound(Errors.COORDINATOR_NOT_AVAILABLE, "this node is still reading the cluster's metadata");
-        }
-        if (ofTransaction && !Feature.KAFKA_TRANSACTIONS.isAt(level)) {
-            // librdkafka retries every error but a denial, and the Java client drops the text of a denial.
-            return notFound(
-                    call.connection().isLibrdkafka()
-                            ? Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED
-                            : Errors.UNSUPPORTED_VERSION,
-                    Feature.KAFKA_TRANSACTIONS.required());
-        }
+
         int home = ofTransaction
                 ? call.session().image().partitionOf(TransactionRequest.placementName(request.key()))
                 : homeOf(call, request.key());
@@ -62,14 +51,13 @@ public final class Coordinators {
 
     /** From version 4, a request has several keys. */
     static CompletableFuture<FindCoordinatorResponseData> findAll(
-            Brokers brokers, int level, Call call, FindCoordinatorRequestData request) {
+            Brokers brokers, Call call, FindCoordinatorRequestData request) {
         if (call.version() < FindCoordinatorRequest.MIN_BATCHED_VERSION) {
-            return CompletableFuture.completedFuture(find(brokers, level, call, request));
+            return CompletableFuture.completedFuture(find(brokers, call, request));
         }
         return each(call, request.coordinatorKeys(), key -> {
                     FindCoordinatorResponseData found = find(
                             brokers,
-                            level,
                             call,
                             new FindCoordinatorRequestData()
                                     .setKeyType(request.keyType())

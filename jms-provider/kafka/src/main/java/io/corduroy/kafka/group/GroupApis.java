@@ -1,15 +1,12 @@
 package io.corduroy.kafka.group;
 
-import io.corduroy.broker.record.Feature;
 import io.corduroy.kafka.api.Apis;
 import io.corduroy.kafka.api.Brokers;
 import io.corduroy.kafka.api.ConcurrencyLimit;
-import io.corduroy.server.cluster.Topology;
 import io.corduroy.server.config.KafkaSettings;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.heap.Heap;
 import io.corduroy.server.heap.Share;
-import java.util.List;
 import org.apache.kafka.common.message.ConsumerGroupDescribeRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.DeleteGroupsRequestData;
@@ -32,7 +29,7 @@ public final class GroupApis {
 
     private GroupApis() {}
 
-    public static void register(Apis apis, Brokers brokers, NodeConfig config, Topology topology) {
+    public static void register(Apis apis, Brokers brokers, NodeConfig config) {
         int initialDelayMs = Math.toIntExact(config.get(KafkaSettings.INITIAL_REBALANCE_DELAY));
         ConcurrencyLimit readers = new ConcurrencyLimit(Heap.of(config).count(Share.KAFKA_GROUP_READERS, MIN_READERS));
         apis.add(
@@ -40,7 +37,7 @@ public final class GroupApis {
                 0,
                 6,
                 FindCoordinatorRequestData.class,
-                (call, request) -> Coordinators.findAll(brokers, topology.level(), call, request));
+                (call, request) -> Coordinators.findAll(brokers, call, request));
         apis.add(
                 ApiKeys.JOIN_GROUP,
                 0,
@@ -73,8 +70,5 @@ public final class GroupApis {
                 1,
                 ConsumerGroupDescribeRequestData.class,
                 readers.before(ConsumerDescribeApi::describe));
-        for (ApiKeys key : List.of(ApiKeys.CONSUMER_GROUP_HEARTBEAT, ApiKeys.CONSUMER_GROUP_DESCRIBE)) {
-            apis.restrict(key, () -> Feature.CONSUMER_PROTOCOL.isAt(topology.level()));
-        }
     }
 }

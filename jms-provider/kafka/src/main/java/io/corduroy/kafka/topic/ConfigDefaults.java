@@ -11,10 +11,9 @@ import io.corduroy.server.config.Settings;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.IntSupplier;
 
 /** The values of configs that are not set: what this server does, or Kafka's default if the config has no effect. */
-record ConfigDefaults(NodeConfig config, Topology topology, IntSupplier level) {
+record ConfigDefaults(NodeConfig config, Topology topology) {
 
     private static final String NO_LIMIT = String.valueOf(Long.MAX_VALUE);
 
@@ -36,10 +35,6 @@ record ConfigDefaults(NodeConfig config, Topology topology, IntSupplier level) {
             Map.entry("message.max.bytes", KafkaConfig.MAX_MESSAGE_BYTES),
             Map.entry("min.insync.replicas", KafkaConfig.MIN_INSYNC_REPLICAS),
             Map.entry("unclean.leader.election.enable", KafkaConfig.UNCLEAN_LEADER_ELECTION_ENABLE));
-
-    ConfigDefaults(NodeConfig config, Topology topology) {
-        this(config, topology, topology::level);
-    }
 
     int replicationFactor() {
         return Math.min(topology.replicationFactor(), topology.nodes().size());

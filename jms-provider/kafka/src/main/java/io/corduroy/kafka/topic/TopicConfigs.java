@@ -1,6 +1,5 @@
 package io.corduroy.kafka.topic;
 
-import io.corduroy.broker.record.Feature;
 import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.DestinationSettings;
 import io.corduroy.protocol.InvalidArgumentException;
@@ -39,9 +38,7 @@ final class TopicConfigs {
     static TopicConfigs ofNew(ConfigDefaults server, String topic) {
         DestinationSettings defaults = server.ofStream(topic);
         TopicConfigs configs = new TopicConfigs(server, defaults, defaults);
-        if (configs.canStore()) {
-            configs.changed.addAll(configs.overrides.keySet()); // those of the server's configuration
-        }
+        configs.changed.addAll(configs.overrides.keySet()); // those of the server's configuration
         return configs;
     }
 
@@ -53,7 +50,6 @@ final class TopicConfigs {
         return new TopicConfigs(server, server.ofStream(topic), parse(DestinationSettings.DEFAULTS, settings));
     }
 
-    /** The row of an older leader lacks the newer settings. */
     private static void copy(Map<String, String> row, DestinationSetting setting, Map<String, String> to) {
         String value = row.getOrDefault(setting.key(), "");
         if (!value.isEmpty()) {
@@ -126,25 +122,18 @@ final class TopicConfigs {
         requireConsistent();
         Map<String, String> settings = new LinkedHashMap<>();
         for (KafkaConfig config : changed) {
-            boolean mapped = ConfigMapping.MAPPED.contains(config);
-            if (!canStore() && config != KafkaConfig.RETENTION_MS && config != KafkaConfig.RETENTION_BYTES) {
-                requireDefault(config);
-            } else if (mapped) {
+            if (ConfigMapping.MAPPED.contains(config)) {
                 settings.put(
                         ConfigMapping.settingOf(config).key(), ConfigMapping.settingText(config, overrides, defaults));
             } else if (isFlushLimit(config)) {
                 settings.put(DestinationSetting.DURABILITY.key(), "fsync");
             }
         }
-        if (canStore() && !changed.isEmpty()) {
+        if (!changed.isEmpty()) {
             settings.put(DestinationSetting.KAFKA_CONFIGS.key(), KafkaConfigs.changeOf(changed, overrides));
         }
         parse(defaults, settings); // also when the request only validates
         return settings;
-    }
-
-    private boolean canStore() {
-        return Feature.KAFKA_CONFIGS.isAt(server.level().getAsInt());
     }
 
     private boolean isFlushLimit(KafkaConfig config) {
@@ -163,15 +152,6 @@ final class TopicConfigs {
         if ((changed.contains(KafkaConfig.MIN_COMPACTION_LAG_MS) || changed.contains(KafkaConfig.MAX_COMPACTION_LAG_MS))
                 && numberOf(KafkaConfig.MIN_COMPACTION_LAG_MS) > numberOf(KafkaConfig.MAX_COMPACTION_LAG_MS)) {
             throw Errors.INVALID_CONFIG.exception("min.compaction.lag.ms must not exceed max.compaction.lag.ms");
-        }
-    }
-
-    private void requireDefault(KafkaConfig config) {
-        String value = overrides.get(config);
-        if (value != null
-                && config != KafkaConfig.MIN_INSYNC_REPLICAS
-                && !server.of(config, defaults).equals(Optional.of(value))) {
-            throw Errors.INVALID_CONFIG.exception(Feature.KAFKA_CONFIGS.required(config.key() + "=" + value));
         }
     }
 

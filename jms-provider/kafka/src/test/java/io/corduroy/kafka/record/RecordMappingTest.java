@@ -159,7 +159,8 @@ class RecordMappingTest {
         assertThat(record.value()).isNull();
         assertThat(record.headers()).contains(JmsHeaders.of("JMSReplyTo", "temp-queue://r"));
         assertThat(stored.next()).isTrue();
-        assertThat(EncodedMessage.withoutOpaque(stored.message())).isEqualTo(original);
+        EncodedMessage.of(stored.message()).opaque().ifPresent(fields::opaque);
+        assertThat(stored.message()).isEqualTo(MessageEncoder.encode(fields));
     }
 
     @Test

@@ -35,14 +35,14 @@ final class ServerFrameReader {
         boolean hasUser = in.remaining() > 0;
         String user = hasUser ? in.string("user", Limits.TEXT_BYTES) : "";
         boolean userIdRequired = hasUser && in.bool("userIdRequired");
-        boolean hasTime = WireFeature.CLOCK.isIn(version) && in.remaining() > 0;
+        boolean hasTime = in.remaining() > 0;
         long timeMs = hasTime ? in.signed("timeMs") : 0;
         int maxUnconfirmed = hasTime ? in.number("maxUnconfirmed") : ServerFrame.Welcome.BASE_MAX_UNCONFIRMED;
         boolean inMemory = hasTime && WireFeature.IN_MEMORY_FLAG.isIn(version) && in.bool("inMemory");
         return new ServerFrame.Welcome(
                 version,
                 node,
-                WireFeature.ADDED_PARTITIONS.isIn(version) ? withHashModulus(image, in) : image,
+                withHashModulus(image, in),
                 maxFrameBytes,
                 maxMessageBytes,
                 wholeBytes,

@@ -23,7 +23,10 @@ final class ServerFrameWriter implements ServerFrame.Handler {
                 .number("wholeBytes", frame.wholeBytes())
                 .number("pieceBytes", frame.pieceBytes())
                 .number("heartbeatMs", frame.heartbeatMs());
-        boolean withTime = WireFeature.CLOCK.isIn(frame.sinceVersion());
+        boolean withTime = frame.timeMs() != 0
+                || frame.inMemory()
+                || frame.image().hasAddedPartitions()
+                || frame.maxUnconfirmed() != ServerFrame.Welcome.BASE_MAX_UNCONFIRMED;
         if (!frame.user().isEmpty() || frame.userIdRequired() || withTime) {
             out.string("user", frame.user(), Limits.TEXT_BYTES).bool(frame.userIdRequired());
         }

@@ -3,7 +3,6 @@ package io.corduroy.protocol.frame;
 import io.corduroy.protocol.BranchId;
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.LogPoint;
 import io.corduroy.protocol.Origin;
@@ -13,7 +12,6 @@ import io.corduroy.protocol.WireFeature;
 import io.corduroy.protocol.message.BatchSummary;
 import io.corduroy.protocol.message.MessageBatch;
 import java.nio.ByteBuffer;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -103,11 +101,6 @@ public sealed interface ClientFrame extends Frame {
         public Hello withProof(String newer) {
             return new Hello(
                     minVersion, maxVersion, instance, clientId, user, password, heartbeatMs, resumable, product, newer);
-        }
-
-        @Override
-        public int sinceVersion() {
-            return proof.isEmpty() ? ProtocolVersion.V1 : ProtocolVersion.V5;
         }
 
         @Override
@@ -308,17 +301,12 @@ public sealed interface ClientFrame extends Frame {
 
         @Override
         public int sinceVersion() {
-            if (seen.isPresent()) {
-                return ProtocolVersion.V9;
-            }
-            return early ? ProtocolVersion.V4 : ProtocolVersion.V1;
+            return seen.isPresent() ? ProtocolVersion.V9 : ProtocolVersion.OLDEST;
         }
 
         @Override
         public Frame forVersion(int version) {
-            return WireFeature.LOG_POINTS.isIn(version)
-                    ? this
-                    : new Attach(partition, requestId, client, early && WireFeature.EARLY_RESPONSES.isIn(version));
+            return WireFeature.LOG_POINTS.isIn(version) ? this : new Attach(partition, requestId, client, early);
         }
 
         @Override
@@ -368,21 +356,6 @@ public sealed interface ClientFrame extends Frame {
         }
 
         @Override
-        public int sinceVersion() {
-            if (patient) {
-                return ProtocolVersion.V4;
-            }
-            return destination.share() == 0 ? ProtocolVersion.V1 : ProtocolVersion.V2;
-        }
-
-        @Override
-        public Frame forVersion(int version) {
-            return !WireFeature.EARLY_RESPONSES.isIn(version)
-                    ? new OpenDestination(partition, requestId, destination, create, settings)
-                    : this;
-        }
-
-        @Override
         public void dispatch(CommandHandler handler) {
             handler.onOpenDestination(this);
         }
@@ -399,18 +372,6 @@ public sealed interface ClientFrame extends Frame {
         /** Opens a producer for the first time. */
         public OpenProducer(int partition, long requestId, int sessionId) {
             this(partition, requestId, sessionId, 0);
-        }
-
-        @Override
-        public int sinceVersion() {
-            return previous != 0 ? ProtocolVersion.V4 : ProtocolVersion.V1;
-        }
-
-        @Override
-        public Frame forVersion(int version) {
-            return !WireFeature.EARLY_RESPONSES.isIn(version)
-                    ? new OpenProducer(partition, requestId, sessionId)
-                    : this;
         }
 
         @Override
@@ -567,40 +528,6 @@ public sealed interface ClientFrame extends Frame {
                     fireAndForget);
         }
 
-        /** The same send with a JMSMessageID of its own, and not fire-and-forget. */
-        public Send withoutOrigin() {
-            return new Send(
-                    partition,
-                    producer,
-                    sequence,
-                    destinationId,
-                    transaction,
-                    persistent,
-                    repeated,
-                    priority,
-                    timestampMs,
-                    timeToLiveMs,
-                    deliveryDelayMs,
-                    groupId,
-                    pieces,
-                    message);
-        }
-
-        @Override
-        public int sinceVersion() {
-            if (isCopy() || fireAndForget) {
-                return ProtocolVersion.V3;
-            }
-            return isForwarded() ? ProtocolVersion.V2 : ProtocolVersion.V1;
-        }
-
-        @Override
-        public Frame forVersion(int version) {
-            return (isCopy() || fireAndForget) && !WireFeature.SHARED_MESSAGE_IDS.isIn(version)
-                    ? withoutOrigin()
-                    : this;
-        }
-
         @Override
         public void dispatch(CommandHandler handler) {
             handler.onSend(this);
@@ -743,34 +670,6 @@ public sealed interface ClientFrame extends Frame {
             }
         }
 
-        /** An older server would refuse the consumer for these options, which the application has not asked for. */
-        @Override
-        public Frame forVersion(int version) {
-            String blocking = DestinationSetting.REDELIVERY_BLOCKING.key();
-            Map<String, String> known = new LinkedHashMap<>(redelivery);
-            if (version < ProtocolVersion.ofSetting(blocking)) {
-                known.remove(blocking);
-            }
-            if (!WireFeature.BINDING_PURPOSE.isIn(version)) {
-                known.remove(FOR_READER_OPTION);
-            }
-            if (known.size() == redelivery.size()) {
-                return this;
-            }
-            return new OpenConsumer(
-                    partition,
-                    requestId,
-                    consumerId,
-                    sessionId,
-                    destinationId,
-                    subscription,
-                    selector,
-                    credit,
-                    mode,
-                    held,
-                    known);
-        }
-
         @Override
         public void dispatch(CommandHandler handler) {
             handler.onOpenConsumer(this);
@@ -791,11 +690,6 @@ public sealed interface ClientFrame extends Frame {
         /** Leaves the byte limit as it is. */
         public Credit(int partition, int consumerId, int add) {
             this(partition, consumerId, add, 0, 0);
-        }
-
-        @Override
-        public int sinceVersion() {
-            return byteLimit == 0 ? ProtocolVersion.V1 : ProtocolVersion.V5;
         }
 
         @Override
@@ -914,11 +808,6 @@ public sealed interface ClientFrame extends Frame {
         /** Lends nothing. */
         public Drain(int partition, long requestId, int consumerId) {
             this(partition, requestId, consumerId, 0);
-        }
-
-        @Override
-        public int sinceVersion() {
-            return lentBytes == 0 ? ProtocolVersion.V1 : ProtocolVersion.V5;
         }
 
         @Override
@@ -1072,20 +961,12 @@ public sealed interface ClientFrame extends Frame {
 
         @Override
         public int sinceVersion() {
-            if (isTooLarge()) {
-                return ProtocolVersion.V9;
-            }
-            return dead ? ProtocolVersion.V4 : unsolicited ? ProtocolVersion.V2 : ProtocolVersion.V1;
+            return isTooLarge() ? ProtocolVersion.V9 : ProtocolVersion.OLDEST;
         }
 
         @Override
         public Frame forVersion(int version) {
-            if (version >= sinceVersion()) {
-                return this;
-            }
-            return isTooLarge()
-                    ? report(partition, requestId, consumerId, ranges).forVersion(version)
-                    : new Release(partition, requestId, sessionId, consumerId, seen, ranges);
+            return version >= sinceVersion() ? this : report(partition, requestId, consumerId, ranges);
         }
 
         @Override
@@ -1222,27 +1103,6 @@ public sealed interface ClientFrame extends Frame {
         }
 
         @Override
-        public int sinceVersion() {
-            return partial ? ProtocolVersion.V3 : ProtocolVersion.V1;
-        }
-
-        @Override
-        public Frame forVersion(int version) {
-            return version >= sinceVersion()
-                    ? this
-                    : new PrepareBranch(
-                            partition,
-                            requestId,
-                            sessionId,
-                            transaction,
-                            sends,
-                            acknowledgments,
-                            onePhase,
-                            branch,
-                            participants);
-        }
-
-        @Override
         public void dispatch(CommandHandler handler) {
             handler.onPrepareBranch(this);
         }
@@ -1297,18 +1157,6 @@ public sealed interface ClientFrame extends Frame {
         }
 
         @Override
-        public int sinceVersion() {
-            return keptTopic.isEmpty() ? ProtocolVersion.V1 : ProtocolVersion.V2;
-        }
-
-        @Override
-        public Frame forVersion(int version) {
-            return WireFeature.KEPT_TOPICS.isIn(version)
-                    ? this
-                    : new Unsubscribe(partition, requestId, subscription, anyKind);
-        }
-
-        @Override
         public void dispatch(CommandHandler handler) {
             handler.onUnsubscribe(this);
         }
@@ -1322,13 +1170,6 @@ public sealed interface ClientFrame extends Frame {
      * @param arguments the values by name
      */
     record Admin(int partition, long requestId, String verb, Map<String, String> arguments) implements Command {
-        /** A fork names every setting of its source, and a server of version 2 refuses those that it does not know. */
-        @Override
-        public Frame forVersion(int version) {
-            Map<String, String> known = new LinkedHashMap<>(arguments);
-            ProtocolVersion.removeNewerDefaults(known, Math.max(version, ProtocolVersion.V2));
-            return known.size() == arguments.size() ? this : new Admin(partition, requestId, verb, known);
-        }
 
         @Override
         public void dispatch(CommandHandler handler) {
@@ -1470,11 +1311,6 @@ public sealed interface ClientFrame extends Frame {
         }
 
         @Override
-        public int sinceVersion() {
-            return transactional ? ProtocolVersion.V3 : ProtocolVersion.V2;
-        }
-
-        @Override
         public void dispatch(CommandHandler handler) {
             handler.onAppend(this);
         }
@@ -1601,11 +1437,6 @@ public sealed interface ClientFrame extends Frame {
         }
 
         @Override
-        public int sinceVersion() {
-            return uncommitted ? ProtocolVersion.V3 : ProtocolVersion.V2;
-        }
-
-        @Override
         public void dispatch(CommandHandler handler) {
             handler.onRead(this);
         }
@@ -1624,11 +1455,6 @@ public sealed interface ClientFrame extends Frame {
         /** Searches below the stable offset. */
         public FindOffset(int partition, long requestId, int destinationId, long timestampMs) {
             this(partition, requestId, destinationId, timestampMs, false);
-        }
-
-        @Override
-        public int sinceVersion() {
-            return uncommitted ? ProtocolVersion.V3 : ProtocolVersion.V2;
         }
 
         @Override

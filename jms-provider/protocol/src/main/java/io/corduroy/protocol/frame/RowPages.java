@@ -1,7 +1,6 @@
 package io.corduroy.protocol.frame;
 
 import io.corduroy.protocol.ErrorCode;
-import io.corduroy.protocol.WireFeature;
 import io.corduroy.protocol.message.TextEncoding;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -22,14 +21,14 @@ public final class RowPages {
 
     private final int partition;
     private final long requestId;
-    private final int version;
+
     private final int maxBytes;
 
-    /** For the response to one request, to a client that speaks a protocol version. */
-    public RowPages(int partition, long requestId, int version, int maxFrameBytes) {
+    /** For the response to one request. */
+    public RowPages(int partition, long requestId, int maxFrameBytes) {
         this.partition = partition;
         this.requestId = requestId;
-        this.version = version;
+
         this.maxBytes = maxFrameBytes - FRAME_BYTES;
     }
 
@@ -62,9 +61,7 @@ public final class RowPages {
         /** Appends a row, and returns its size in bytes. */
         public long add(Map<String, String> row) {
             long rowBytes = sizeOf(row);
-            if (WireFeature.ROW_PAGES.isIn(version)
-                    && !page.isEmpty()
-                    && pageBytes + rowBytes > Math.min(PAGE_BYTES, maxBytes)) {
+            if (!page.isEmpty() && pageBytes + rowBytes > Math.min(PAGE_BYTES, maxBytes)) {
                 full.add(new ServerFrame.MoreRows(partition, requestId, Collections.unmodifiableList(page)));
                 page = new ArrayList<>();
                 pageBytes = 0;
@@ -81,7 +78,7 @@ public final class RowPages {
             if (largestPageBytes > maxBytes) {
                 return refusal(
                         ErrorCode.MESSAGE_TOO_LARGE,
-                        "the result does not fit into one frame; narrow it with --pattern or --limit, or upgrade the client");
+                        "a row of the result does not fit into one frame; narrow it with --pattern or --limit");
             }
             if (congested && largestPageBytes > CONGESTED_BYTES) {
                 return refusal(

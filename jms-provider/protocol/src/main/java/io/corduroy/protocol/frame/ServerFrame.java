@@ -9,8 +9,6 @@ import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.LogPoint;
 import io.corduroy.protocol.MetadataImage;
 import io.corduroy.protocol.Origin;
-import io.corduroy.protocol.ProtocolVersion;
-import io.corduroy.protocol.WireFeature;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
@@ -147,10 +145,10 @@ public sealed interface ServerFrame extends Frame {
             int maxUnconfirmed,
             boolean inMemory)
             implements ServerFrame {
-        /** The number of repeated sends that a server of any release can deduplicate after a failover. */
+        /** The limit of unconfirmed sends if the frame names none. */
         public static final int BASE_MAX_UNCONFIRMED = 1_024;
 
-        /** Without the fields of protocol version 2. */
+        /** Without the server's time, and with the base limit of unconfirmed sends. */
         public Welcome(
                 int version,
                 int node,
@@ -176,16 +174,6 @@ public sealed interface ServerFrame extends Frame {
                     0,
                     BASE_MAX_UNCONFIRMED,
                     false);
-        }
-
-        @Override
-        public int sinceVersion() {
-            if (inMemory) {
-                return ProtocolVersion.V9;
-            }
-            return timeMs != 0 || image.hasAddedPartitions() || maxUnconfirmed != BASE_MAX_UNCONFIRMED
-                    ? ProtocolVersion.V2
-                    : ProtocolVersion.V1;
         }
 
         /** For a client without a user. */
@@ -259,15 +247,6 @@ public sealed interface ServerFrame extends Frame {
 
     /** The metadata have changed. */
     record Image(MetadataImage image) implements ServerFrame {
-        @Override
-        public int sinceVersion() {
-            return image.hasAddedPartitions() ? ProtocolVersion.V2 : ProtocolVersion.V1;
-        }
-
-        @Override
-        public Frame forVersion(int version) {
-            return new Image(image.forVersion(version));
-        }
 
         @Override
         public void dispatch(Handler handler) {
@@ -538,26 +517,6 @@ public sealed interface ServerFrame extends Frame {
                     false);
         }
 
-        @Override
-        public int sinceVersion() {
-            if (presumed) {
-                return ProtocolVersion.V5;
-            }
-            return origin.identity().isPresent() || sentLane != SAME_LANE || fromStream
-                    ? ProtocolVersion.V2
-                    : ProtocolVersion.V1;
-        }
-
-        @Override
-        public Frame forVersion(int version) {
-            if (version >= sinceVersion()) {
-                return this;
-            }
-            return WireFeature.LAYOUTS.isIn(version)
-                    ? with(origin, message, sentLane, fromStream, false)
-                    : with(new Origin(origin.destination(), origin.reason()), message, SAME_LANE, false, false);
-        }
-
         /** The same delivery with another origin and other message bytes. */
         public Deliver with(Origin newOrigin, ByteBuffer newMessage) {
             return with(newOrigin, newMessage, sentLane, fromStream, presumed);
@@ -612,11 +571,6 @@ public sealed interface ServerFrame extends Frame {
         /** Needs no bytes. */
         public Drained(int partition, long requestId, int consumerId) {
             this(partition, requestId, consumerId, 0);
-        }
-
-        @Override
-        public int sinceVersion() {
-            return neededBytes == 0 ? ProtocolVersion.V1 : ProtocolVersion.V5;
         }
 
         @Override

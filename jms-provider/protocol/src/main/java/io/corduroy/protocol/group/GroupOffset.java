@@ -35,8 +35,4 @@ public record GroupOffset(
     public GroupOffset committedAt(long timeMs) {
         return new GroupOffset(topic, partition, topicId, offset, metadata, timeMs, leaderEpoch);
     }
-
-    public GroupOffset withoutEpoch() {
-        return new GroupOffset(topic, partition, topicId, offset, metadata, commitMs);
-    }
 }

@@ -162,25 +162,6 @@ public final class EncodedMessage {
         return slice(HeaderFlags.OPAQUE);
     }
 
-    /** The message as a client of protocol version 1 can read it: the same buffer unless it has an opaque field. */
-    public static ByteBuffer withoutOpaque(ByteBuffer message) {
-        try {
-            EncodedMessage view = of(message);
-            int flags = view.readFlags();
-            int fieldsAt = view.reader.position();
-            if (!view.seek(HeaderFlags.OPAQUE)) {
-                return message;
-            }
-            ValueWriter out = new ValueWriter(message.remaining());
-            out.writeVarint(flags & ~HeaderFlags.OPAQUE);
-            out.append(message.slice(fieldsAt, view.reader.position() - fieldsAt));
-            out.append(view.body());
-            return out.toBuffer();
-        } catch (MalformedMessageException e) {
-            return message; // its consumer gets the error
-        }
-    }
-
     /** JMSXGroupSeq. */
     public OptionalInt groupSeq() {
         return seek(HeaderFlags.GROUP_SEQ)

@@ -218,7 +218,7 @@ final class ArbitraryFrames {
             return Arbitraries.integers();
         }
         int max = name.equals("lane") ? LaneRange.LANES - 1 : name.equals("priority") ? 9 : Integer.MAX_VALUE;
-        return Arbitraries.integers().between(name.equals("version") ? ProtocolVersion.V2 : 0, max);
+        return Arbitraries.integers().between(name.equals("version") ? ProtocolVersion.OLDEST : 0, max);
     }
 
     private static Arbitrary<Long> longs() {

@@ -3,10 +3,8 @@ package io.corduroy.protocol.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.protocol.Golden;
-import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.consumer.ConsumerOptions;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer;
-import io.corduroy.protocol.frame.FrameVersions;
 import io.corduroy.protocol.routing.VirtualQueue;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -33,10 +31,5 @@ class BindingOptionTest {
 
         assertThat(Golden.toHex(encoded)).isEqualTo(Golden.toHex(golden));
         assertThat(FrameGoldenTest.receiverOf(binding).decode(golden)).isEqualTo(binding);
-    }
-
-    @Test
-    void anOlderServerIsNotSentIt() {
-        assertThat(FrameVersions.fit(binding, ProtocolVersion.V4).redelivery()).isEmpty();
     }
 }

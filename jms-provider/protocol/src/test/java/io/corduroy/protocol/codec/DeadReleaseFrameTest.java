@@ -31,9 +31,4 @@ class DeadReleaseFrameTest {
         assertThat(FrameGoldenTest.receiverOf(tooLarge).decode(golden)).isEqualTo(tooLarge);
         assertThat(FrameVersions.fit(tooLarge, 8)).isEqualTo(ClientFrame.Release.report(1, 209, 30, List.of()));
     }
-
-    @Test
-    void anOlderServerGetsASeenRelease() {
-        assertThat(FrameVersions.fit(dead, 3)).isEqualTo(new ClientFrame.Release(1, 209, 9, 30, true, List.of()));
-    }
 }

@@ -67,7 +67,7 @@ class FrameGoldenTest {
     }
 
     @Test
-    void aFireAndForgetSendSaysSoFromVersion3() throws MalformedFrameException {
+    void aFireAndForgetSendSaysSo() throws MalformedFrameException {
         ByteBuffer message = MessageEncoder.encode(new MessageFields().text("hi"));
         ClientFrame.Send send =
                 new ClientFrame.Send(1, 20, 21, 22, 0, false, false, 4, 0, 0, 0, "", 0, Origin.HERE, message, true);
@@ -77,7 +77,6 @@ class FrameGoldenTest {
 
         assertThat(Golden.toHex(encoded)).isEqualTo(Golden.toHex(golden));
         assertThat(ProtocolCodec.ofServer(1 << 20).decode(golden)).isEqualTo(send);
-        assertThat(FrameVersions.fit(send, 2).fireAndForget()).isFalse();
     }
 
     @Test
@@ -98,11 +97,14 @@ class FrameGoldenTest {
             assertThat(Golden.toHex(encoded)).isEqualTo(Golden.toHex(golden));
             assertThat(receiverOf(frame).decode(golden)).isEqualTo(frame);
         }
+        assertThat(FrameVersions.canSend(
+                        new ServerFrame.LogReached(1, attach.seen().orElseThrow()), 8))
+                .isFalse();
         assertThat(FrameVersions.fit(attach, 8)).isEqualTo(new ClientFrame.Attach(1, 200, 300, true));
     }
 
     @Test
-    void aHelloCarriesAProofFromVersion5() throws MalformedFrameException {
+    void aHelloCarriesAProof() throws MalformedFrameException {
         ClientFrame.Hello hello = ((ClientFrame.Hello) SampleFrames.all().get(1)).withProof("proof");
         ByteBuffer encoded = BytesOutput.encode(receiverOf(hello), hello);
         ByteBuffer golden = Golden.read("frame/Hello-proof", encoded);
@@ -113,7 +115,7 @@ class FrameGoldenTest {
     }
 
     @Test
-    void creditCarriesAByteLimitFromVersion5() throws MalformedFrameException {
+    void creditCarriesAByteLimit() throws MalformedFrameException {
         ClientFrame.Credit credit = new ClientFrame.Credit(1, 30, 0, 5L << 32, 7);
         ByteBuffer encoded = BytesOutput.encode(receiverOf(credit), credit);
 
@@ -124,7 +126,7 @@ class FrameGoldenTest {
     }
 
     @Test
-    void drainFramesCarryNeededAndLentBytesFromVersion5() throws MalformedFrameException {
+    void drainFramesCarryNeededAndLentBytes() throws MalformedFrameException {
         Map<String, Frame> samples = Map.of(
                 "frame/Drained-needed-bytes", new ServerFrame.Drained(1, 0, 30, 70_000),
                 "frame/Drain-lent-bytes", new ClientFrame.Drain(1, 205, 30, 70_000));
@@ -136,12 +138,11 @@ class FrameGoldenTest {
 
             assertThat(Golden.toHex(encoded)).isEqualTo(Golden.toHex(golden));
             assertThat(receiverOf(frame).decode(golden)).isEqualTo(frame);
-            assertThat(frame.sinceVersion()).isEqualTo(5);
         }
     }
 
     @Test
-    void aPresumedDeliverySaysSoFromVersion5() throws MalformedFrameException {
+    void aPresumedDeliverySaysSo() throws MalformedFrameException {
         ByteBuffer message = MessageEncoder.encode(new MessageFields().text("hi"));
         ServerFrame.Deliver deliver =
                 new ServerFrame.Deliver(1, 30, 0, 7, 2, 20, 21, 0, 0, 0, 0, 0, Origin.HERE, message, 19, true, true);
@@ -151,9 +152,6 @@ class FrameGoldenTest {
 
         assertThat(Golden.toHex(encoded)).isEqualTo(Golden.toHex(golden));
         assertThat(receiverOf(deliver).decode(golden)).isEqualTo(deliver);
-        assertThat(deliver.forVersion(4))
-                .isEqualTo(
-                        new ServerFrame.Deliver(1, 30, 0, 7, 2, 20, 21, 0, 0, 0, 0, 0, Origin.HERE, message, 19, true));
     }
 
     static List<Named<Frame>> transactionalFrames() {
@@ -166,7 +164,7 @@ class FrameGoldenTest {
 
     @ParameterizedTest
     @MethodSource("transactionalFrames")
-    void theFieldsOfKafkaTransactionsNeedVersion3(Frame frame) throws MalformedFrameException {
+    void theFieldsOfKafkaTransactionsKeepTheirFormat(Frame frame) throws MalformedFrameException {
         String suffix = frame instanceof ClientFrame.Append ? "-transactional" : "-uncommitted";
         ByteBuffer encoded = BytesOutput.encode(receiverOf(frame), frame);
 
@@ -174,7 +172,6 @@ class FrameGoldenTest {
 
         assertThat(Golden.toHex(encoded)).isEqualTo(Golden.toHex(golden));
         assertThat(receiverOf(frame).decode(golden)).isEqualTo(frame);
-        assertThat(FrameVersions.canSend(frame, 2)).isFalse();
     }
 
     @Test

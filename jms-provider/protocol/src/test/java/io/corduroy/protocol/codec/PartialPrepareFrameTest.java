@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.corduroy.protocol.BranchId;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.Frame;
-import io.corduroy.protocol.frame.FrameVersions;
 import java.nio.ByteBuffer;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -30,11 +29,5 @@ class PartialPrepareFrameTest {
 
         assertThat(encode(PARTIAL)).isEqualTo(expected);
         assertThat(FrameGoldenTest.receiverOf(PARTIAL).decode(expected)).isEqualTo(PARTIAL);
-    }
-
-    @Test
-    void isOmittedForAReleasedServer() {
-        assertThat(FrameVersions.fit(PARTIAL, 2)).isEqualTo(LAST);
-        assertThat(FrameVersions.fit(PARTIAL, 3)).isEqualTo(PARTIAL);
     }
 }

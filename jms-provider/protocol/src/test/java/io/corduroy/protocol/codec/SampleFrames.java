@@ -120,7 +120,8 @@ final class SampleFrames {
                 new ClientFrame.ForgetBranch(1, 219, BRANCH),
                 new ClientFrame.Unsubscribe(1, 214, SUBSCRIPTION, true),
                 new ClientFrame.Admin(1, 215, "queue.stat", Map.of("name", "orders")),
-                new ServerFrame.Welcome(1, 7, IMAGE, 2_097_152, 1L << 40, 1_048_576, 262_144, 15_000, "user", true),
+                new ServerFrame.Welcome(
+                        8, 7, IMAGE, 2_097_152, 1L << 40, 1_048_576, 262_144, 15_000, "user", true, 9, 8_192, false),
                 new ClientFrame.Append(1, 2, 3, 4, 5, -1, ByteBuffer.wrap(new byte[] {7}), false, false),
                 new ClientFrame.GroupCall(1, 2, ByteBuffer.wrap(new byte[] {7})),
                 new ClientFrame.TransactionCall(1, 2, ByteBuffer.wrap(new byte[] {7})),

@@ -7,7 +7,6 @@ import io.corduroy.protocol.Golden;
 import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.Frame;
-import io.corduroy.protocol.frame.FrameVersions;
 import io.corduroy.transport.MalformedFrameException;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -31,11 +30,5 @@ class ShareFramesTest {
             assertThat(Golden.toHex(encoded)).isEqualTo(Golden.toHex(golden));
             assertThat(FrameGoldenTest.receiverOf(frame).decode(golden)).isEqualTo(frame);
         }
-    }
-
-    @Test
-    void versionOneGetsNeitherAShareNorAKeptTopic() {
-        assertThat(FrameVersions.canSend(open, 1)).isFalse();
-        assertThat(FrameVersions.fit(claim, 1)).isEqualTo(new ClientFrame.Unsubscribe(1, 2, AUDIT, false));
     }
 }

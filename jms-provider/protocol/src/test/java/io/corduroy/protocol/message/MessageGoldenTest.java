@@ -58,13 +58,12 @@ class MessageGoldenTest {
     }
 
     @Test
-    void removesOnlyTheOpaqueField() {
+    void readsTheOpaqueField() {
         ByteBuffer with = MessageEncoder.encode(everyField().opaque(bytes(7, 8)));
         ByteBuffer without = MessageEncoder.encode(everyField());
 
         assertThat(EncodedMessage.of(with).opaque()).contains(bytes(7, 8));
-        assertThat(EncodedMessage.withoutOpaque(with)).isEqualTo(without);
-        assertThat(EncodedMessage.withoutOpaque(without)).isSameAs(without);
+        assertThat(EncodedMessage.of(without).opaque()).isEmpty();
     }
 
     @Test

@@ -209,8 +209,7 @@ public final class Settings {
             "listen.idle-timeout",
             ValueType.durationMs("1s", "1h"),
             30_000L,
-            "A client of listen.address that sends nothing for this long is disconnected, and reconnects. A client before protocol version 3"
-                    + " gets at least three times its heartbeatMs.");
+            "A client of listen.address that sends nothing for this long is disconnected, and reconnects.");
 
     public static final Setting<Long> LISTEN_WRITE_BUFFER = Setting.of(
             "listen.write-buffer",

@@ -1,6 +1,5 @@
 package io.corduroy.server.link;
 
-import io.corduroy.broker.record.Feature;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
 import io.corduroy.client.engine.Nothing;
@@ -17,7 +16,10 @@ import java.util.function.BiConsumer;
 
 /** Receives administrative requests from links. Any thread. */
 public interface AdminEndpoint {
-    /** Whether a client may send a request straight to a partition, as clients of protocol version 1 do. */
+    /** Why a node refuses a request while it knows no cluster level. */
+    String NOT_JOINED = "this node is still reading the cluster's metadata";
+
+    /** Whether a client may send a request straight to a partition. */
     boolean permits(ClientLogin client, AdminRequest request);
 
     /** Authorizes a request and carries it out. */
@@ -66,20 +68,16 @@ public interface AdminEndpoint {
         };
     }
 
-    /** Cluster level 1 has no internal clients, which all other requests need. */
-    static Failure unavailableAtLevel1() {
-        return Failure.refused(ErrorCode.UNSUPPORTED_VERSION, Feature.ADMIN_SERVICE.required());
-    }
-
-    /** Carries out a request about the cluster. Any other fails: for good at cluster level 1, and for now at none. */
+    /** Carries out a request about the cluster. Any other fails, and the client repeats it or asks the partitions. */
     static void askCluster(
             LinkContext.ClusterDoor cluster, AdminRequest request, Completion<List<Map<String, String>>> completion) {
         BiConsumer<ErrorCode, String> refuse = (code, text) -> completion.onFailed(Failure.refused(code, text));
         if (!request.verb().isOfCluster()) {
             completion.onFailed(
                     cluster.level() == 0 // Kafka's clients give up after an unsupported version
-                            ? Failure.refused(ErrorCode.NOT_LEADER, "this node is still reading the cluster's metadata")
-                            : unavailableAtLevel1());
+                            ? Failure.refused(ErrorCode.NOT_LEADER, NOT_JOINED)
+                            : Failure.refused(
+                                    ErrorCode.UNSUPPORTED_VERSION, "the administration service is not running"));
             return;
         }
         try {

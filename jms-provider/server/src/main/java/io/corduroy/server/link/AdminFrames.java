@@ -6,7 +6,6 @@ import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.InvalidArgumentException;
-import io.corduroy.protocol.PartialMoves;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.Frame;
 import io.corduroy.protocol.frame.RowPages;
@@ -45,7 +44,7 @@ record AdminFrames(
         if (query.isPresent()) {
             query.get().response(command.arguments()).whenComplete((rows, failure) -> {
                 if (failure == null) {
-                    response(command, rows, true);
+                    respond(command, rows, true);
                 } else {
                     refuse(command, ErrorCode.RESOURCE_EXHAUSTED, String.valueOf(failure.getMessage()));
                 }
@@ -57,7 +56,7 @@ record AdminFrames(
             if (command.partition() != 0) {
                 arguments.remove(AdminRequest.OWN_TEMPORARY); // the partition checks it
             }
-            OlderClients.keepDelayedMessages(client.protocolVersion(), command.verb(), arguments);
+
             AdminRequest request = AdminVerb.named(command.verb()).parse(arguments);
             if (command.partition() == 0) {
                 // NOT_LEADER tells the client that the outcome is unknown.
@@ -65,7 +64,7 @@ record AdminFrames(
                         client,
                         request,
                         Completion.of(
-                                rows -> respond(command, request.verb(), rows),
+                                rows -> respond(command, rows, request.verb().isReadOnly()),
                                 failure -> refuse(
                                         command,
                                         failure.kind() == Failure.Kind.REFUSED ? failure.code() : ErrorCode.NOT_LEADER,
@@ -81,16 +80,8 @@ record AdminFrames(
         return true;
     }
 
-    private void respond(ClientFrame.Admin command, AdminVerb verb, List<Map<String, String>> rows) {
-        int version = client.protocolVersion();
-        PartialMoves.failureFor(version, rows)
-                .ifPresentOrElse(
-                        why -> refuse(command, PartialMoves.CODE, why),
-                        () -> response(command, PartialMoves.rowsFor(version, verb, rows), verb.isReadOnly()));
-    }
-
-    private void response(ClientFrame.Admin command, List<Map<String, String>> rows, boolean readOnly) {
-        new RowPages(0, command.requestId(), client.protocolVersion(), codec.maxFrameBytes())
+    private void respond(ClientFrame.Admin command, List<Map<String, String>> rows, boolean readOnly) {
+        new RowPages(0, command.requestId(), codec.maxFrameBytes())
                 .frames(rows, readOnly && !link.isWritable())
                 .forEach(responses);
     }

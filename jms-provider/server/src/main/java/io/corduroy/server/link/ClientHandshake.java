@@ -1,7 +1,7 @@
 package io.corduroy.server.link;
 
 import io.corduroy.broker.access.AuditLog;
-import io.corduroy.broker.record.Feature;
+import io.corduroy.broker.state.Producer;
 import io.corduroy.protocol.AccessTokens;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.Inspection;
@@ -80,15 +80,11 @@ final class ClientHandshake {
             owner.refuseNow(ErrorCode.NOT_LEADER, elsewhere.get());
             return;
         }
-        int level = context.cluster().level();
-        if (owner.gateway().isPresent() && !owner.isTcp() && !Feature.GATEWAY.isAt(level)) {
-            ErrorCode code = level == 0 ? ErrorCode.NOT_LEADER : ErrorCode.UNSUPPORTED_VERSION; // 0: not known yet
-            owner.refuseNow(
-                    code,
-                    Feature.GATEWAY.required("the " + owner.gateway().get().protocol() + " listener"));
+        if (owner.gateway().isPresent() && !owner.isTcp() && context.cluster().level() == 0) {
+            owner.refuseNow(ErrorCode.NOT_LEADER, AdminEndpoint.NOT_JOINED);
             return;
         }
-        authenticate(version.getAsInt())
+        authenticate()
                 .exceptionally(failure -> {
                     LOG.error("the authenticator failed: peer={}", owner.peer(), failure);
                     return Authentication.REJECTED;
@@ -108,7 +104,7 @@ final class ClientHandshake {
                 : registry.mirrors.flatMap(gateway -> gateway.fence().rejection());
     }
 
-    private CompletionStage<Authentication> authenticate(int version) {
+    private CompletionStage<Authentication> authenticate() {
         Optional<CompletionStage<Authentication>> own = link instanceof AuthenticatingLink bridge
                 ? bridge.authentication()
                 : owner.gateway().map(client -> client.authentication().get());
@@ -123,8 +119,9 @@ final class ClientHandshake {
                 Optional.of(new Authenticator.Resumption(hello.instance().toString(), hello.proof()))
                         .filter(given -> !given.proof().isEmpty()));
         if (owner.isTcp() && !hello.password().isEmpty()) {
-            // Every release repeats a login after NOT_LEADER, but gives up when its own handshake timeout passes.
-            ErrorCode repeat = canResume(version) ? ErrorCode.LOGIN_PENDING : ErrorCode.NOT_LEADER;
+            // A client without proofs repeats a login after NOT_LEADER, but gives up when its own handshake timeout
+            // passes.
+            ErrorCode repeat = canResume() ? ErrorCode.LOGIN_PENDING : ErrorCode.NOT_LEADER;
             patience = Optional.of(link.loop().schedule(PENDING_MS, () -> {
                 if (owner.isAdmitting() && context.authenticator().isWaiting(login)) {
                     owner.refuseNow(repeat, "the password waits for its check behind other logins");
@@ -135,9 +132,8 @@ final class ClientHandshake {
     }
 
     /** Whether it is Corduroy's own client, and knows proofs. */
-    private boolean canResume(int version) {
-        return WireFeature.LOGIN_PROOFS.isIn(version)
-                && owner.isTcp()
+    private boolean canResume() {
+        return owner.isTcp()
                 && owner.gateway().isEmpty()
                 && hello.resumable()
                 && !hello.product().equals(MirrorRequest.PRODUCT);
@@ -167,7 +163,7 @@ final class ClientHandshake {
                                     : "wrong user name or password, or anonymous access is disabled"));
             return;
         }
-        OlderClients.allowOwnHeartbeat(link, version, hello.heartbeatMs());
+
         lifetimeMs = result.lifetimeMs();
         grant = result.grant();
         Identity identity = result.identity();
@@ -228,7 +224,7 @@ final class ClientHandshake {
         }
         owner.lease().start(lifetimeMs);
         owner.open(client, granted.get(), welcome(client, granted.get()));
-        if (canResume(client.protocolVersion())
+        if (canResume()
                 && !owner.isInspecting() // a proof would outlast a password that was changed meanwhile
                 && FrameCheck.problemOf(hello.withProof(""), FrameCheck.MAX_HELLO_BYTES - PROOF_BYTES)
                         .isEmpty()) {
@@ -236,32 +232,22 @@ final class ClientHandshake {
         }
     }
 
-    /** Below level 4 the client may reach an older node, which accepts no JMSXUserID from an anonymous sender. */
-    private boolean announcesUserIdRequired(ClientLogin client) {
-        if (!client.vouchedUser().isEmpty()) {
-            return client.userIdRequired();
-        }
-        return WireFeature.OWN_USER_IDS.isIn(client.protocolVersion())
-                && (client.userIdRequired()
-                        || !Feature.OWN_USER_IDS.isAt(context.cluster().level()));
-    }
-
     private ServerFrame.Welcome welcome(ClientLogin client, UserQuota quota) {
         int version = client.protocolVersion();
-        int window = OlderClients.maxUnconfirmed(version, context.cluster().level());
+
         return new ServerFrame.Welcome(
                 version,
                 context.node(),
-                owner.addressed(context.image().get()).forVersion(version),
+                owner.addressed(context.image().get()),
                 context.codec().maxFrameBytes(),
                 context.maxMessageBytes(),
                 context.wholeBytes(),
                 context.pieceBytes(),
                 context.heartbeatMs(),
                 client.vouchedUser(),
-                announcesUserIdRequired(client),
-                owner.timeFor(client),
-                WireFeature.SEND_WINDOW.isIn(version) ? quota.limitWindow(window) : window,
+                client.userIdRequired(),
+                owner.timeForClient(),
+                quota.limitWindow(Producer.MAX_UNCONFIRMED),
                 context.inMemory() && WireFeature.IN_MEMORY_FLAG.isIn(version));
     }
 }

@@ -1,16 +1,11 @@
 package io.corduroy.server.link;
 
-import io.corduroy.protocol.WireFeature;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.server.access.UserQuota;
 
-/**
- * Slows a connection down to its user's rate limit by not reading from it. On the link's loop only.
- *
- * @param version the link's protocol version
- */
-record LinkQuota(UserQuota quota, ServerLink owner, int version) {
+/** Slows a connection down to its user's rate limit by not reading from it. On the link's loop only. */
+record LinkQuota(UserQuota quota, ServerLink owner) {
 
     void onCommand(ClientFrame.Command command) {
         if (command instanceof ClientFrame.Send) {
@@ -24,12 +19,12 @@ record LinkQuota(UserQuota quota, ServerLink owner, int version) {
 
     /** A gateway waits before it sends, because only it knows how much memory its waiting messages hold. */
     private void onSend(int count) {
-        boolean announces = WireFeature.ANNOUNCED_THROTTLING.isIn(version);
-        if (!quota.isRateLimited() || (announces && owner.gateway().isPresent())) {
+
+        if (!quota.isRateLimited() || owner.gateway().isPresent()) {
             return;
         }
         long pauseMs = charge(count);
-        if (pauseMs > 0 && announces) {
+        if (pauseMs > 0) {
             owner.send(new ServerFrame.Throttled(pauseMs));
         }
     }

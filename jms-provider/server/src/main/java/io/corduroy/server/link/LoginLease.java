@@ -2,7 +2,6 @@ package io.corduroy.server.link;
 
 import io.corduroy.broker.access.AuditLog;
 import io.corduroy.protocol.ErrorCode;
-import io.corduroy.protocol.WireFeature;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.server.login.Authentication;
 import io.corduroy.server.login.Authenticator;
@@ -116,9 +115,7 @@ final class LoginLease {
 
     private void outdate(String reason) {
         if (owner.isOpen()) {
-            boolean canRenew = owner.gateway().isEmpty()
-                    && WireFeature.TOKEN_RENEWAL.isIn(
-                            owner.login().orElseThrow().protocolVersion());
+            boolean canRenew = owner.gateway().isEmpty();
             owner.refuseNow(canRenew ? ErrorCode.TOKEN_OUTDATED : ErrorCode.AUTHENTICATION_FAILED, reason);
         }
     }

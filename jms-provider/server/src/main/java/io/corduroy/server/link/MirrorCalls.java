@@ -1,6 +1,5 @@
 package io.corduroy.server.link;
 
-import io.corduroy.broker.record.Feature;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Nothing;
 import io.corduroy.protocol.ErrorCode;
@@ -69,8 +68,8 @@ final class MirrorCalls {
             return;
         }
         boolean reads = request instanceof MirrorRequest.Fetch || request instanceof MirrorRequest.ReadFile;
-        if (!Feature.MIRRORS.isAt(context.cluster().level())) {
-            refuse(id, ErrorCode.UNSUPPORTED_VERSION, Feature.MIRRORS.required());
+        if (context.cluster().level() == 0) {
+            refuse(id, ErrorCode.NOT_LEADER, AdminEndpoint.NOT_JOINED);
         } else if (reads && authorizedAtNs != null && nowNs() - authorizedAtNs < AUTHORIZED_NS) {
             execute(id, request);
         } else {

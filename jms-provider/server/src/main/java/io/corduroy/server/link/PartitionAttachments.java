@@ -52,7 +52,7 @@ final class PartitionAttachments {
         this.pauses = owner.pauses();
         this.context = context;
         this.client = client;
-        this.quota = new LinkQuota(quota, owner, client.protocolVersion());
+        this.quota = new LinkQuota(quota, owner);
         this.admin = new AdminFrames(admin, context.codec(), client, link, this::respond);
         this.handover = new CommandHandoff(
                 client.instance(),

@@ -354,18 +354,16 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
         return true;
     }
 
-    /** 0 if the client shares our clock, runs in a node or cannot read the time. */
-    long timeFor(ClientLogin client) {
-        return isTcp() && gateway.isEmpty() && OlderClients.readsClock(client.protocolVersion())
-                ? clock.wallClockMs()
-                : 0;
+    /** 0 if the client shares our clock or runs in a node. */
+    long timeForClient() {
+        return isTcp() && gateway.isEmpty() ? clock.wallClockMs() : 0;
     }
 
     private void sendClockIfDue() {
         long nowNs = link().loop().nowNs();
         if (state == State.OPEN && nowNs - clockSentNs >= CLOCK_INTERVAL_NS) {
             clockSentNs = nowNs;
-            long timeMs = timeFor(Objects.requireNonNull(login));
+            long timeMs = timeForClient();
             if (timeMs != 0) {
                 send(new ServerFrame.Clock(timeMs));
             }
@@ -427,8 +425,7 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
     void tell(MetadataImage image) {
         onLoop(() -> {
             if (state == State.OPEN) {
-                send(new ServerFrame.Image(addressed(image)
-                        .forVersion(Objects.requireNonNull(login).protocolVersion())));
+                send(new ServerFrame.Image(addressed(image)));
             }
         });
     }

@@ -33,6 +33,6 @@ class AdminEndpointTest {
     @Test
     void aNodeThatDoesNotKnowTheLevelYetLetsTheClientRetry() {
         assertThat(errorsAt(0)).containsExactly(ErrorCode.NOT_LEADER);
-        assertThat(errorsAt(1)).containsExactly(ErrorCode.UNSUPPORTED_VERSION);
+        assertThat(errorsAt(8)).containsExactly(ErrorCode.UNSUPPORTED_VERSION);
     }
 }

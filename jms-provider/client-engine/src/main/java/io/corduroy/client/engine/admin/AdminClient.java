@@ -9,7 +9,6 @@ import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.InvalidArgumentException;
-import io.corduroy.protocol.WireFeature;
 import java.util.List;
 import java.util.Map;
 
@@ -45,11 +44,11 @@ public final class AdminClient {
 
     private static void whenConnected(
             ClientEngine engine, AdminRequest request, Completion<List<Map<String, String>>> completion) {
-        int version = engine.protocolVersion();
+
         // The "clients" column of node.stat includes the caller, which therefore attaches to the partitions itself.
-        if (WireFeature.ADMIN_SERVICE.isIn(version) && request.verb() != AdminVerb.NODE_STAT) {
+        if (engine.isConnected() && request.verb() != AdminVerb.NODE_STAT) {
             askService(engine, request, completion);
-        } else if (version > 0) {
+        } else if (engine.isConnected()) {
             new AdminOperation(engine, false, completion).execute(request);
         } else {
             // Only requests to a partition wait for a reconnect.

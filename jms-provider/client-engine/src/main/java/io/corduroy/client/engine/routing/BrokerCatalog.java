@@ -12,7 +12,6 @@ import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.SubscriptionSpec;
-import io.corduroy.protocol.WireFeature;
 import io.corduroy.protocol.routing.TopicPattern;
 import java.util.ArrayList;
 import java.util.List;
@@ -153,36 +152,6 @@ final class BrokerCatalog {
                             cell(row, AdminColumn.NO_LOCAL).equals("true"));
                     completion.onDone(new ConsumerTarget(topic, stored, cell(row, AdminColumn.SELECTOR), false, 0));
                 }));
-    }
-
-    /** An older server would take the reserved names literally. */
-    void requireRouting(DestinationName name, Completion<?> failed, Runnable next) {
-        supports(WireFeature.ROUTING, failed.after(supported -> {
-            if (supported) {
-                next.run();
-            } else {
-                failed.onFailed(
-                        Failure.refused(
-                                ErrorCode.UNSUPPORTED_VERSION,
-                                name
-                                        + " needs a server with cluster level 2; upgrade it, or set routing=false for a literal name"));
-            }
-        }));
-    }
-
-    void supports(WireFeature feature, Completion<Boolean> completion) {
-        Iteration.repeat(again -> calls.<Integer>read(ClientEngine::protocolVersion, completion.after(version -> {
-            if (version != 0) {
-                completion.onDone(feature.isIn(version));
-            } else { // a listing waits for the reconnect
-                list(
-                        1,
-                        AdminVerb.TOPIC_LIST,
-                        AdminColumn.NAME,
-                        TopicPattern.PREFIX,
-                        completion.after(rows -> again.run()));
-            }
-        })));
     }
 
     private void list(

@@ -9,10 +9,8 @@ import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.SubscriptionSpec;
-import io.corduroy.protocol.WireFeature;
 import io.corduroy.protocol.routing.TopicPattern;
 import io.corduroy.protocol.routing.VirtualQueue;
 import java.util.LinkedHashMap;
@@ -213,8 +211,7 @@ public final class Names {
     public <T> void openConsumer(
             ConsumerTarget requested, BiConsumer<ConsumerTarget, Completion<T>> opener, Completion<T> completion) {
         Completion<T> advised = advising(requested.name(), completion);
-        Completion<ConsumerTarget> resolved = advised.after(
-                target -> checkOrder(requested.name(), completion, () -> open(requested, target, opener, completion)));
+        Completion<ConsumerTarget> resolved = advised.after(target -> open(requested, target, opener, completion));
         checkSource(requested, advised, () -> consumers.forConsumer(requested, translating(resolved)));
     }
 
@@ -263,21 +260,6 @@ public final class Names {
         services.check(requested.name(), failed, next);
     }
 
-    private void checkOrder(DestinationName name, Completion<?> failed, Runnable next) {
-        if (!Boolean.parseBoolean(rules.redelivery().get(DestinationSetting.REDELIVERY_BLOCKING.key()))) {
-            next.run();
-            return;
-        }
-        catalog.supports(WireFeature.ORDERED_REDELIVERY, failed.after(ordered -> {
-            if (!ordered) {
-                NameProblems.warn(
-                        name,
-                        "delivers later messages during a redelivery delay; upgrade the server to keep the order");
-            }
-            next.run();
-        }));
-    }
-
     private <T> void open(
             ConsumerTarget requested,
             ConsumerTarget target,
@@ -286,8 +268,7 @@ public final class Names {
         BiConsumer<ConsumerTarget, Completion<T>> reopener =
                 (each, opened) -> Reopening.run(calls, each.name(), reply -> opener.accept(each, reply), opened);
         if (TopicPattern.isWildcardTopic(target.name())) {
-            Completion<T> opened = orLiterally(requested, reopener, completion);
-            catalog.requireRouting(requested.name(), opened, () -> reopener.accept(target, opened));
+            reopener.accept(target, orLiterally(requested, reopener, completion));
         } else if (rules.interprets()) {
             Runnable bind = () -> bindings.ensure(target.name(), completion, () -> reopener.accept(target, completion));
             new CoveredQueues(catalog).check(target.name(), completion, bind);

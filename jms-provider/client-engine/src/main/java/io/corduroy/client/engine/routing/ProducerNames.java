@@ -8,7 +8,6 @@ import io.corduroy.client.engine.Iteration;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationName.Kind;
 import io.corduroy.protocol.ErrorCode;
-import io.corduroy.protocol.WireFeature;
 import java.util.List;
 
 /** Decides where a send goes if its name has stream options or the syntax of Classic or Artemis, or may be a temporary one. */
@@ -70,15 +69,10 @@ record ProducerNames(BrokerCatalog catalog, LiteralNames literals, QualifiedName
                             + " Classic drops the repeats with a failover: URL and in a virtual topic's queue;"
                             + " skip a repeated JMSMessageID in such a consumer");
         }
-        catalog.supports(WireFeature.SHARED_MESSAGE_IDS, completion.after(sharedIds -> {
-            if (name.members().size() > 1 && !sharedIds) {
-                NameProblems.warn(
-                        name.written(), "gives each copy its own JMSMessageID; upgrade the server to cluster level 3");
-            }
-            Iteration.forEach(
-                    name.members(),
-                    (member, next) -> bindings.ensureForSend(member, completion, next),
-                    () -> completion.onDone(name.members()));
-        }));
+
+        Iteration.forEach(
+                name.members(),
+                (member, next) -> bindings.ensureForSend(member, completion, next),
+                () -> completion.onDone(name.members()));
     }
 }

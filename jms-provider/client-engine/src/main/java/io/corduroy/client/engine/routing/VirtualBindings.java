@@ -63,13 +63,8 @@ record VirtualBindings(EngineCalls calls, BrokerCatalog catalog, IntSupplier ses
         BiConsumer<DestinationName, Runnable> create = (name, next) -> calls.<Integer>callInterruptibly(
                 (engine, reply) -> engine.openDestination(name, true, reply),
                 completion.after(partition -> next.run()));
-        catalog.requireRouting(
-                virtual.queue(),
-                completion,
-                () -> Iteration.forEach(
-                        List.of(virtual.topic(), virtual.queue()),
-                        create,
-                        () -> subscribe(virtual, options, completion)));
+        Iteration.forEach(
+                List.of(virtual.topic(), virtual.queue()), create, () -> subscribe(virtual, options, completion));
     }
 
     /** Opens and closes a consumer without credit, which leaves the durable subscription behind. */
