@@ -182,7 +182,7 @@ final class CoreConsumer implements Receiver.Listener {
         if (!browses) {
             held.put(message.number(), handle);
         }
-        promptIfCrowded();
+        promptIfNeeded(inbound.head().groupSeq().orElse(0) < 0);
         latestBytes = 0;
         if (outgoing.form() != Form.CHUNKS || message.body().remaining() <= chunkBytes) {
             write(new Response.Deliver(id, deliveryCount, message));
@@ -197,9 +197,12 @@ final class CoreConsumer implements Receiver.Listener {
         grantCredit();
     }
 
-    /** With DUPS_OK_ACKNOWLEDGE, a client's batch can have more messages than the node has memory to track. */
-    private void promptIfCrowded() {
-        if (mayBePrompted && held.size() > socket.gateway.deliveryShare() / 2) {
+    /**
+     * With DUPS_OK_ACKNOWLEDGE, a client's batch can have more messages than the node has memory to track. It would also keep an
+     * ended group from its next consumer.
+     */
+    private void promptIfNeeded(boolean endsGroup) {
+        if (mayBePrompted && (endsGroup || held.size() > socket.gateway.deliveryShare() / 2)) {
             setMayBePrompted(false);
             write(new Response.Deliver(id, 0, Messages.prompt(queue)));
         }

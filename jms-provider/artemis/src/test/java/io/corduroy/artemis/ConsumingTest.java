@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.corduroy.client.AdminConnection;
 import io.corduroy.harness.Await;
 import io.corduroy.protocol.AdminVerb;
+import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;
@@ -63,6 +64,29 @@ class ConsumingTest extends CoreFixture {
         session.recover();
 
         assertThat(show(next(consumer))).isEqualTo("b");
+    }
+
+    @Test
+    void anEndedGroupLeavesAStoppedConsumerThatAcknowledgesInBatches() throws JMSException {
+        Session sending = session();
+        Connection stopping = connect("");
+        MessageConsumer owner =
+                stopping.createSession(Session.DUPS_OK_ACKNOWLEDGE).createConsumer(queue());
+        sendInGroup(sending, "first", 1);
+        sendInGroup(sending, "last", -1);
+        assertThat(List.of(show(next(owner)), show(next(owner)))).containsExactly("first", "last");
+        stopping.stop();
+
+        sendInGroup(sending, "anew", 1);
+
+        assertThat(show(next(sending.createConsumer(queue())))).isEqualTo("anew");
+    }
+
+    private void sendInGroup(Session session, String text, int sequence) throws JMSException {
+        Message message = session.createTextMessage(text);
+        message.setStringProperty("JMSXGroupID", "g");
+        message.setIntProperty("JMSXGroupSeq", sequence);
+        session.createProducer(queue()).send(message);
     }
 
     private static int bufferedBy(MessageConsumer consumer) {
