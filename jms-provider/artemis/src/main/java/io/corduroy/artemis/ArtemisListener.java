@@ -26,6 +26,7 @@ public final class ArtemisListener implements ListenerService {
                 context.advertised(),
                 context.linkOptions().tls().isPresent(),
                 context.clockMs());
-        return StreamSocket.protocol(gateway, context, link -> new CoreSocket(gateway, link, members));
+        TemporaryOwners owners = new TemporaryOwners();
+        return StreamSocket.protocol(gateway, context, link -> new CoreSocket(gateway, link, members, owners));
     }
 }

@@ -51,8 +51,17 @@ final class ClientIds implements GatewayConnection.Listener {
     }
 
     boolean isOfSameUser(Request.CreateSession later) {
-        return user.equals(later.user())
-                && MessageDigest.isEqual(TextEncoding.encode(password), TextEncoding.encode(later.password()));
+        return isOf(later.user(), later.password());
+    }
+
+    /** Any thread. */
+    boolean isOfSameUser(ClientIds other) {
+        return isOf(other.user, other.password);
+    }
+
+    private boolean isOf(String otherUser, String otherPassword) {
+        return user.equals(otherUser)
+                && MessageDigest.isEqual(TextEncoding.encode(password), TextEncoding.encode(otherPassword));
     }
 
     /** The connection, to open something on it. It is never replaced after this. */

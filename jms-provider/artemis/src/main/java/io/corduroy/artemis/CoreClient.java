@@ -112,6 +112,7 @@ final class CoreClient {
     void onEnded() {
         sessions.values().forEach(CoreSession::onSocketEnded);
         uploads.clear();
+        temporaries.onSocketEnded();
         clientIds.giveUp();
         if (branches != null) {
             branches.close();

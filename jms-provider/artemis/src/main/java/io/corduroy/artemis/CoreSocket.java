@@ -42,6 +42,7 @@ final class CoreSocket extends StreamSocket {
             "io.corduroy.artemis.wire.", Set.of("address", "queue", "key", "id", "host"), UnaryOperator.identity());
     private static final FrameTrace<Object> TRACE = new FrameTrace<>("artemis", TEXT::of);
 
+    final TemporaryOwners temporaryOwners;
     private final Members members;
     private PacketSplitter splitter = new PacketSplitter();
     private @Nullable CoreClient client;
@@ -56,9 +57,10 @@ final class CoreSocket extends StreamSocket {
     /** The lower of the client's and the server's. */
     int version = Response.VERSION;
 
-    CoreSocket(Gateway gateway, Link<ByteBuffer> link, Members members) {
+    CoreSocket(Gateway gateway, Link<ByteBuffer> link, Members members, TemporaryOwners temporaryOwners) {
         super(gateway, link);
         this.members = members;
+        this.temporaryOwners = temporaryOwners;
     }
 
     @Override

@@ -98,6 +98,7 @@ final class Temporaries {
 
     private @Nullable Entry remove(String queue) {
         used.remove(queue);
+        client.socket.temporaryOwners.onRemoved(queue, client);
         Entry entry = own.remove(queue);
         if (entry != null) {
             client.connection().addHandles(-entry.handles);
@@ -126,6 +127,7 @@ final class Temporaries {
                     CoreNames.of(filter.isEmpty() ? Kind.TEMPORARY_QUEUE : Kind.TEMPORARY_TOPIC, address);
             add(Source.ofQueue(address, name, "", false), null);
             client.addresses.forget(address);
+            client.socket.temporaryOwners.onCreating(address, client);
             client.connection().createTemporary(name, removingOnFailure(address, completion));
         }
     }
@@ -205,6 +207,10 @@ final class Temporaries {
         if (find(queue).filter(source -> !source.info().temporary()).isPresent()) {
             used.add(queue);
         }
+    }
+
+    void onSocketEnded() {
+        own.keySet().forEach(queue -> client.socket.temporaryOwners.onRemoved(queue, client));
     }
 
     /** Deletes a queue that {@link #find} knows. */

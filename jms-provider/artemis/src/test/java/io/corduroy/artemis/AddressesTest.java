@@ -3,7 +3,9 @@ package io.corduroy.artemis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.corduroy.harness.ArtemisClient;
 import io.corduroy.harness.Await;
+import io.corduroy.harness.CorePackets;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.server.EmbeddedBroker;
 import jakarta.jms.Connection;
@@ -16,6 +18,7 @@ import jakarta.jms.MessageProducer;
 import jakarta.jms.Session;
 import jakarta.jms.TemporaryQueue;
 import jakarta.jms.TemporaryTopic;
+import java.net.URI;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -49,7 +52,7 @@ class AddressesTest extends CoreFixture {
         session.createProducer(address).send(message);
     }
 
-    private static void reconnect(Connection connection) throws Exception {
+    static void reconnect(Connection connection) throws Exception {
         ActiveMQConnection artemis = (ActiveMQConnection) connection;
         CountDownLatch resumed = new CountDownLatch(1);
         artemis.setFailoverListener(event -> {
@@ -110,6 +113,27 @@ class AddressesTest extends CoreFixture {
         send(replier, next(replier.createConsumer(queue())).getJMSReplyTo(), "reply");
 
         assertThat(available(session.createConsumer(replies))).containsExactly("reply");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aReconnectTakesItsTemporaryQueueFromASocketThatStillSeemsOpen(boolean isSameUser) throws Exception {
+        int port = URI.create(url("")).getPort();
+        String replies = UUID.randomUUID().toString();
+        byte[] create = CorePackets.createQueue(CorePackets.SESSION, replies, replies, "", 1, true);
+        ArtemisClient earlier = closing(new ArtemisClient(port)).logIn();
+        earlier.must(create);
+        ArtemisClient later = closing(new ArtemisClient(port));
+        later.write(CorePackets.greeting());
+        later.must(CorePackets.packet(-4, 1, true, CorePackets.string("its node")));
+        later.must(CorePackets.session(CorePackets.SESSION, 132, isSameUser ? "" : "other", "", false, true));
+
+        ArtemisClient.Packet response = later.call(create);
+
+        assertThat(response.error().isEmpty()).isEqualTo(isSameUser);
+        if (!isSameUser) {
+            earlier.must(create);
+        }
     }
 
     @Test
