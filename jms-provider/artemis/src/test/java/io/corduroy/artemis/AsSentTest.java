@@ -200,6 +200,15 @@ class AsSentTest extends CoreFixture {
         assertThatThrownBy(() -> send("あ".repeat(1_500_000))).hasMessageContaining("gateway.max-message-size");
     }
 
+    @Test
+    void aTextThatIsTooLargeAsOpenWireWouldDeliverItIsRefused() throws JMSException {
+        String emoji = Character.toString(0x1f600);
+        send(emoji.repeat((4 << 20) / 6));
+
+        assertThatThrownBy(() -> send(emoji.repeat((4 << 20) / 6 + 1)))
+                .hasMessageContaining("gateway.max-message-size");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"x", "あ"})
     void aTextThatFitsAsItIsStoredIsDelivered(String character) throws JMSException {

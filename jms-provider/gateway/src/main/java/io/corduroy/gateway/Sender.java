@@ -6,6 +6,7 @@ import io.corduroy.client.engine.Nothing;
 import io.corduroy.client.engine.Route;
 import io.corduroy.client.send.SessionRoutes;
 import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.message.BodyType;
 import jakarta.jms.JMSException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
@@ -81,7 +82,12 @@ public final class Sender {
      * is full and rejects. Neither later calls nor the end of the connection wait for it.
      */
     public void checkRoom(DestinationName written, Completion<Nothing> completion) {
-        host.steps.run(Steps.Caller.of(this), () -> new RoomCheck(host, this).start(written, completion));
+        checkRoom(written, () -> {}, completion);
+    }
+
+    /** The same, and says so, perhaps more than once, if it has to wait for room. */
+    public void checkRoom(DestinationName written, Runnable onWaiting, Completion<Nothing> completion) {
+        host.steps.run(Steps.Caller.of(this), () -> new RoomCheck(host, this, onWaiting).start(written, completion));
     }
 
     private void whenRoom(int delayMs, Runnable action) {
@@ -114,17 +120,32 @@ public final class Sender {
         return Optional.of(new Send(host, this, envelope, transaction, confirmation, plain.fireAndForget));
     }
 
-    /** A delivery measures the body as it is stored, which can be larger than it was in the sender's frames. */
+    /** A body can be larger as it is stored or delivered than it was in the sender's frames. */
     private void requireDeliverable(OutboundMessage message) throws JMSException {
         long bytes = 0;
         for (ByteBuffer part : message.fields.body()) {
             bytes += part.remaining();
         }
+        if (2 * bytes > host.gateway.maxMessageBytes() && message.fields.bodyType() == BodyType.TEXT) {
+            bytes += message.fields.body().stream()
+                    .mapToLong(Sender::growthInOpenWire)
+                    .sum();
+        }
         if (bytes > host.gateway.maxMessageBytes()) {
             throw new JMSException("message not sent: its body has " + bytes
-                    + " bytes with text in UTF-8, and gateway.max-message-size and the heap allow "
+                    + " bytes with text in modified UTF-8, and gateway.max-message-size and the heap allow "
                     + host.gateway.maxMessageBytes());
         }
+    }
+
+    /** OpenWire has Java's modified UTF-8, with two bytes for a NUL, and six instead of four for an emoji. */
+    private static long growthInOpenWire(ByteBuffer utf8) {
+        long bytes = 0;
+        for (int i = utf8.position(); i < utf8.limit(); i++) {
+            int unit = Byte.toUnsignedInt(utf8.get(i));
+            bytes += unit == 0 ? 1 : unit >= 0xf0 ? 2 : 0;
+        }
+        return bytes;
     }
 
     /** Unconfirmed sends continue. */
