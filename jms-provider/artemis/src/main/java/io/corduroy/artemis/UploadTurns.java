@@ -10,7 +10,7 @@ import java.util.Set;
  * spins while its socket is full, and hundreds of those leave no time for anything else.
  */
 final class UploadTurns {
-    private static final int MAX_TURNS = 4;
+    static final int MAX_TURNS = 4;
 
     /** They have credit, and their chunk has not arrived. */
     private final Set<Object> turns = new HashSet<>(0);

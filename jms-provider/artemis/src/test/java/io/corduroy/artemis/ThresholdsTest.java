@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.corduroy.client.AdminConnection;
 import io.corduroy.client.CorduroyConnectionFactory;
+import io.corduroy.gateway.Gateway;
 import io.corduroy.harness.ArtemisClient;
 import io.corduroy.harness.Await;
 import io.corduroy.harness.CorePackets;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.server.EmbeddedBroker;
+import jakarta.jms.BytesMessage;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
 import jakarta.jms.MessageConsumer;
@@ -17,10 +19,13 @@ import jakarta.jms.MessageEOFException;
 import jakarta.jms.MessageProducer;
 import jakarta.jms.Session;
 import jakarta.jms.StreamMessage;
+import jakarta.jms.TemporaryQueue;
+import jakarta.jms.TextMessage;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -47,13 +52,15 @@ class ThresholdsTest {
 
     private final Random random = new Random(Long.getLong("seed", 1));
     private final List<AutoCloseable> opened = new ArrayList<>();
+    private final Map<String, String> settings = new TreeMap<>(
+            Map.of("artemis.address", "127.0.0.1:0", "node.partitions", "2", "gateway.max-message-size", "4MiB"));
     private Path directory = Path.of("");
     private EmbeddedBroker broker;
 
     @BeforeEach
     void start(@TempDir Path data) throws IOException {
         directory = data;
-        broker = EmbeddedBroker.onDirectory(data, Map.of("artemis.address", "127.0.0.1:0", "node.partitions", "2"));
+        broker = EmbeddedBroker.onDirectory(data, settings);
     }
 
     @AfterEach
@@ -70,12 +77,23 @@ class ThresholdsTest {
     }
 
     private Session session(String options) throws JMSException {
+        return connect(options).createSession();
+    }
+
+    private Session ownSession() throws JMSException {
+        Connection connection = new CorduroyConnectionFactory(broker.url()).createConnection();
+        opened.add(connection);
+        connection.start();
+        return connection.createSession();
+    }
+
+    private Connection connect(String options) throws JMSException {
         ActiveMQConnectionFactory factory =
                 new ActiveMQConnectionFactory("tcp://" + broker.artemisAddress().orElseThrow() + "?" + options);
         Connection connection = factory.createConnection();
         opened.addAll(List.of(factory, connection));
         connection.start();
-        return connection.createSession();
+        return connection;
     }
 
     private List<Map<String, String>> administer(AdminVerb verb, Map<String, String> arguments) {
@@ -99,10 +117,8 @@ class ThresholdsTest {
     void thousandsOfQueriesAtOnceWaitInsteadOfBeingRefused() throws Exception {
         int queries = 3_000;
         administer(AdminVerb.QUEUE_CREATE, Map.of("name", "queue-" + (queries - 1)));
-        stop();
-        broker = EmbeddedBroker.onDirectory(
-                directory,
-                Map.of("artemis.address", "127.0.0.1:0", "node.partitions", "2", "node.partition-memory", "32MiB"));
+        settings.put("node.partition-memory", "32MiB");
+        restart();
         int port = URI.create("tcp://" + broker.artemisAddress().orElseThrow()).getPort();
         try (ArtemisClient client = new ArtemisClient(port).logIn()) {
             byte[] all = CorePackets.join(IntStream.range(0, queries)
@@ -180,6 +196,170 @@ class ThresholdsTest {
             assertThat(received.readLong()).isEqualTo(value);
         }
         assertThat(catchThrowable(received::readLong)).isInstanceOf(MessageEOFException.class);
+    }
+
+    @Test
+    void aStreamThatIsTooLargeInCoresEncodingWaitsForAnotherClient() throws Exception {
+        int values = 1_000_000 + random.nextInt(1_000);
+        Session own = ownSession();
+        StreamMessage zeros = own.createStreamMessage();
+        for (int i = 0; i < values; i++) {
+            zeros.writeLong(0);
+        }
+        own.createProducer(own.createQueue("q")).send(zeros);
+        CoreFixture.send(own, own.createQueue("q"), "last");
+        Session core = session("");
+        assertThat(CoreFixture.show(CoreFixture.next(core.createConsumer(core.createQueue("q")))))
+                .isEqualTo("last");
+
+        restart();
+
+        Session reader = ownSession();
+        StreamMessage received = (StreamMessage) CoreFixture.next(reader.createConsumer(reader.createQueue("q")));
+        for (int i = 0; i < values; i++) {
+            received.readLong();
+        }
+        assertThat(catchThrowable(received::readLong)).isInstanceOf(MessageEOFException.class);
+    }
+
+    /** The sizes lie on both sides of a quarter of the largest message, of 1 MiB, and of a consumer's window and its overdraft. */
+    @Test
+    void largeBodiesOfManySessionsAtOnceAreDeliveredWholeWithAnyWindow() throws Exception {
+        List<byte[]> bodies = new ArrayList<>();
+        List<FutureTask<Void>> sends = new ArrayList<>();
+        Connection uploading = connect("");
+        for (int i = 0; i < 3 * UploadTurns.MAX_TURNS; i++) {
+            byte[] body = new byte[(1 + i % 3) * (1 << 20) + random.nextInt(4_000) - 2_000];
+            random.nextBytes(body);
+            bodies.add(body);
+            Session session = i % 4 == 3 ? ownSession() : uploading.createSession();
+            MessageProducer producer = session.createProducer(session.createQueue("q" + i));
+            BytesMessage message = session.createBytesMessage();
+            message.writeBytes(body);
+            sends.add(new FutureTask<>(() -> {
+                producer.send(message);
+                return null;
+            }));
+        }
+        sends.forEach(send -> new Thread(send).start());
+        for (FutureTask<Void> send : sends) {
+            send.get();
+        }
+        Gateway gateway = ObservedListener.newest();
+        Session unread = connect("consumerWindowSize=0").createSession(Session.SESSION_TRANSACTED);
+        CoreFixture.next(unread.createConsumer(unread.createQueue("q2")));
+        Await.until("the rest of a body has left the heap", () -> gateway.chargedBytes() < 100_000);
+
+        restart();
+
+        for (int i = 0; i < bodies.size(); i++) {
+            Session reader = session(
+                    "consumerWindowSize=" + List.of(0, 100_000, 1 << 20, -1).get(random.nextInt(4)));
+            byte[] received = CoreFixture.next(reader.createConsumer(reader.createQueue("q" + i)))
+                    .getBody(byte[].class);
+            assertThat(Arrays.mismatch(received, bodies.get(i)))
+                    .as("body %d", i)
+                    .isEqualTo(-1);
+        }
+    }
+
+    @Test
+    void subscribersWhoseBatchesExceedTheirShareMissNothing() throws Exception {
+        long percent = Math.max(1, (16L << 20) * 100 / Runtime.getRuntime().maxMemory());
+        long subscribers =
+                (Runtime.getRuntime().maxMemory() / 100 * percent >> 20) / 2; // a MiB tracks 768 messages at most
+        int count = 3_000;
+        settings.put("node.heap-share", String.valueOf(percent));
+        restart();
+        List<MessageConsumer> consumers = subscribe(subscribers);
+        Session sending = connect("").createSession(Session.SESSION_TRANSACTED);
+        CoreFixture.send(
+                sending,
+                sending.createTopic("t"),
+                IntStream.range(0, count).mapToObj(String::valueOf).toArray(String[]::new));
+        sending.commit();
+        int taken = 2_000 + random.nextInt(500);
+        for (int number = 0; number < taken; number++) {
+            for (MessageConsumer consumer : consumers) {
+                assertThat(CoreFixture.show(CoreFixture.next(consumer))).isEqualTo(String.valueOf(number));
+            }
+        }
+
+        restart();
+
+        for (MessageConsumer consumer : subscribe(subscribers)) {
+            assertThat(numbersOf(consumer))
+                    .isEqualTo(IntStream.range(taken, count).boxed().toList());
+        }
+    }
+
+    private List<MessageConsumer> subscribe(long count) throws JMSException {
+        Connection connection = connect("");
+        List<MessageConsumer> consumers = new ArrayList<>();
+        while (consumers.size() < count) {
+            Session session = connection.createSession(Session.DUPS_OK_ACKNOWLEDGE);
+            consumers.add(session.createSharedDurableConsumer(session.createTopic("t"), "s" + consumers.size()));
+        }
+        return consumers;
+    }
+
+    @Test
+    void requestsThatNameMoreLostTemporaryQueuesThanAreReplacedAllArrive() throws Exception {
+        int count = Temporaries.MAX_REPLACED + 1 + random.nextInt(20);
+        Connection requester = connect("reconnectAttempts=-1&retryInterval=10");
+        Session session = requester.createSession();
+        List<TemporaryQueue> lost = new ArrayList<>();
+        while (lost.size() < count) {
+            lost.add(session.createTemporaryQueue());
+        }
+        AddressesTest.reconnect(requester);
+        Await.until(
+                "the temporary queues have ended",
+                () -> administer(AdminVerb.QUEUE_LIST, Map.of()).isEmpty());
+        MessageProducer producer = session.createProducer(session.createQueue("q"));
+        for (int i = 0; i < count; i++) {
+            TextMessage request = session.createTextMessage(String.valueOf(i));
+            request.setJMSReplyTo(lost.get(i));
+            producer.send(request);
+        }
+
+        restart();
+
+        Session reader = session("");
+        assertThat(numbersOf(reader.createConsumer(reader.createQueue("q"))))
+                .isEqualTo(IntStream.range(0, count).boxed().toList());
+        assertThat(administer(AdminVerb.QUEUE_LIST, Map.of())).hasSizeLessThanOrEqualTo(1 + Temporaries.MAX_REPLACED);
+    }
+
+    @Test
+    void oneSessionThatWaitsAtMoreQueuesThanItHasLinesLosesNothing() throws Exception {
+        int queues = 2 * 16 + 1 + random.nextInt(8); // two log partitions, each with 16 lines for a producer
+        Session session = session("");
+        for (int i = 0; i < queues; i++) {
+            administer(AdminVerb.QUEUE_CREATE, Map.of("name", "q" + i, "max-messages", "1", "overflow", "block"));
+            CoreFixture.send(session, session.createQueue("q" + i), "0", "1");
+        }
+        int port = URI.create("tcp://" + broker.artemisAddress().orElseThrow()).getPort();
+        try (ArtemisClient client = new ArtemisClient(port).logIn()) {
+            for (int i = 0; i < queues; i++) {
+                client.write(CorePackets.packet(79, CorePackets.SESSION, 1, "q" + i));
+            }
+            for (int i = queues - 1; i >= 0; i--) {
+                administer(AdminVerb.QUEUE_ALTER, Map.of("name", "q" + i, "max-messages", "3"));
+                assertThat(client.read().orElseThrow().fields().getInt(0))
+                        .as("credit")
+                        .isEqualTo(1);
+                CoreFixture.send(session, session.createQueue("q" + i), "2");
+            }
+        }
+
+        restart();
+
+        Session reader = session("");
+        for (int i = 0; i < queues; i++) {
+            assertThat(numbersOf(reader.createConsumer(reader.createQueue("q" + i))))
+                    .containsExactly(0, 1, 2);
+        }
     }
 
     @Test
