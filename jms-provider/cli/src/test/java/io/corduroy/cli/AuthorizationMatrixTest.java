@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import io.corduroy.broker.access.Right;
 import io.corduroy.client.AdminConnection;
 import io.corduroy.client.CorduroyXAConnectionFactory;
+import io.corduroy.harness.Await;
 import io.corduroy.harness.StompClient;
 import io.corduroy.harness.TokenIssuer;
 import io.corduroy.harness.WebSocketClient;
@@ -17,6 +18,7 @@ import io.corduroy.protocol.mirror.MirrorRequest;
 import io.corduroy.server.mirror.SourceLink;
 import io.corduroy.transport.Loops;
 import jakarta.jms.Connection;
+import jakarta.jms.DeliveryMode;
 import jakarta.jms.Destination;
 import jakarta.jms.JMSException;
 import jakarta.jms.JMSSecurityException;
@@ -418,7 +420,22 @@ class AuthorizationMatrixTest {
                 return e.toString();
             }
         });
+        server.administer("queue create app.full --max-messages 1");
+        Await.until(
+                "an unconfirmed send has overfilled the queue",
+                () -> sendToFull("admin", DeliveryMode.NON_PERSISTENT).isEmpty());
+        check("learn that a queue is full", "send", user -> sendToFull(user, DeliveryMode.PERSISTENT));
         messagingThroughGateway("artemis");
+    }
+
+    /** Empty if the server refuses the credit for the send. */
+    private String sendToFull(String user, int mode) {
+        try (Session session = connection(GATEWAY + user).createSession()) {
+            session.createProducer(session.createQueue("app.full")).send(session.createMessage(), mode, 4, 0);
+            return "sent";
+        } catch (JMSException e) {
+            return e.toString().contains("is full") ? "" : e.toString();
+        }
     }
 
     /** On a new connection without a client ID. */
