@@ -4,6 +4,7 @@ import io.corduroy.features.Broker;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
 import org.apache.qpid.jms.JmsConnectionFactory;
 
@@ -49,19 +50,42 @@ enum Client {
         return this != CORE && this != STOMP;
     }
 
+    int portOn(Broker broker) {
+        return broker.portOf(
+                switch (this) {
+                    case ARTEMIS, CORE -> "artemis";
+                    case QPID -> "amqp";
+                    case STOMP -> "stomp";
+                    case CLASSIC -> "openwire";
+                });
+    }
+
     Party connect(Broker broker, String options) throws Exception {
-        String query = options.isEmpty() ? "" : "?" + options;
+        return connect(portOn(broker), options, false);
+    }
+
+    /** @param reconnects whether the client restores a lost connection, which STOMP's cannot */
+    Party connect(int port, String options, boolean reconnects) throws Exception {
+        String address = (this == QPID ? "amqp" : "tcp") + "://127.0.0.1:" + port;
+        String url = address + (options.isEmpty() ? "" : "?" + options);
+        if (reconnects && (this == ARTEMIS || this == CORE)) {
+            url = address + "?reconnectAttempts=-1&retryInterval=50" + (options.isEmpty() ? "" : "&" + options);
+        } else if (reconnects) { // the options of the transport belong to the inner address
+            url = "failover:(" + address + queryOf(options, false) + ")" + queryOf(options, true);
+        }
         return switch (this) {
-            case ARTEMIS -> new JmsParty(new ActiveMQConnectionFactory(urlOf(broker, "artemis") + query));
-            case CORE -> new CoreParty(urlOf(broker, "artemis") + query);
-            case QPID -> new JmsParty(new JmsConnectionFactory("amqp://127.0.0.1:" + broker.portOf("amqp") + query));
-            case STOMP -> new StompParty(broker.portOf("stomp"));
-            case CLASSIC ->
-                new JmsParty(new org.apache.activemq.ActiveMQConnectionFactory(urlOf(broker, "openwire") + query));
+            case ARTEMIS -> new JmsParty(new ActiveMQConnectionFactory(url));
+            case CORE -> new CoreParty(url);
+            case QPID -> new JmsParty(new JmsConnectionFactory(url));
+            case STOMP -> new StompParty(port);
+            case CLASSIC -> new JmsParty(new org.apache.activemq.ActiveMQConnectionFactory(url));
         };
     }
 
-    private static String urlOf(Broker broker, String listener) {
-        return "tcp://127.0.0.1:" + broker.portOf(listener);
+    private static String queryOf(String options, boolean ofJms) {
+        String kept = Stream.of(options.split("&"))
+                .filter(each -> each.startsWith("jms.") == ofJms)
+                .collect(Collectors.joining("&"));
+        return kept.isEmpty() ? "" : "?" + kept;
     }
 }

@@ -48,14 +48,18 @@ final class JmsParty implements Party {
             return;
         }
         try (Session single = connection.createSession()) {
-            send(single.createProducer(null), single.createQueue(queue), messageOf(letter), letter);
+            single.createProducer(single.createQueue(queue)) // as Spring's JmsTemplate does
+                    .send(messageOf(letter), modeOf(letter), letter.priority(), 0);
         }
     }
 
     private static void send(MessageProducer producer, Destination to, Message message, Letter letter)
             throws JMSException {
-        int mode = letter.persistent() ? DeliveryMode.PERSISTENT : DeliveryMode.NON_PERSISTENT;
-        producer.send(to, message, mode, letter.priority(), 0);
+        producer.send(to, message, modeOf(letter), letter.priority(), 0);
+    }
+
+    private static int modeOf(Letter letter) {
+        return letter.persistent() ? DeliveryMode.PERSISTENT : DeliveryMode.NON_PERSISTENT;
     }
 
     private Message messageOf(Letter letter) throws JMSException {

@@ -61,6 +61,10 @@ record Letter(
         return new Letter(body, script, size, repeats, persistent, priority, correlation, other);
     }
 
+    Letter asPersistent() {
+        return new Letter(body, script, size, repeats, true, priority, correlation, number);
+    }
+
     String text() {
         Random random = new Random(number);
         StringBuilder text = new StringBuilder(size + 1);

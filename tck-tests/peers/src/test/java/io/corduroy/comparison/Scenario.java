@@ -16,6 +16,7 @@ record Scenario(
         Use use,
         Reading reading,
         boolean sessionPerSend,
+        Interruption interruption,
         Letter letter) {
     /** Where a client or a broker changes how it transfers or stores a body. */
     private static final List<Integer> THRESHOLDS = List.of(20_000, 32 << 10, 64 << 10, 100 << 10, 490 << 10, 1 << 20);
@@ -26,7 +27,20 @@ record Scenario(
         REPLY,
         SELECT_BY_ID,
         DEAD_LETTER,
-        LIMIT
+        /** Sends to a full queue that rejects. */
+        LIMIT,
+        /** Sends to a full queue that blocks. */
+        BLOCK
+    }
+
+    enum Interruption {
+        NONE,
+        /** The broker restarts once the messages are sent. */
+        RESTART,
+        /** The receiver loses its connection after the first message, and opens another. */
+        CUT,
+        /** The same, but its client reconnects. */
+        FAILOVER
     }
 
     /** When the receiver reads a body. */
@@ -38,31 +52,36 @@ record Scenario(
 
     static Scenario of(long seed) {
         Random random = new Random(new Random(seed).nextLong());
-        Client sender =
-                draw(random, Client.ARTEMIS, Client.ARTEMIS, Client.CORE, Client.QPID, Client.STOMP, Client.CLASSIC);
-        // No broker on the class path serves both OpenWire and another protocol.
-        Client receiver = sender == Client.CLASSIC
-                ? sender
-                : draw(random, Client.ARTEMIS, Client.ARTEMIS, Client.CORE, Client.QPID, Client.STOMP);
+        Client sender = drawClient(random);
+        Client receiver = drawClient(random);
         Use drawn = switch (receiver) {
             case ARTEMIS, QPID -> draw(random, Use.values());
-            case CORE -> draw(random, Use.RECEIVE, Use.FORWARD, Use.REPLY, Use.LIMIT);
-            case STOMP -> draw(random, Use.RECEIVE, Use.RECEIVE, Use.LIMIT);
-            // Classic's limits and dead letters are other mechanisms.
-            case CLASSIC -> draw(random, Use.RECEIVE, Use.FORWARD, Use.REPLY, Use.SELECT_BY_ID);
+            case CORE -> draw(random, Use.RECEIVE, Use.RECEIVE, Use.FORWARD, Use.REPLY, Use.LIMIT, Use.BLOCK);
+            case STOMP -> draw(random, Use.RECEIVE, Use.RECEIVE, Use.RECEIVE, Use.LIMIT, Use.BLOCK);
+            // Classic's rejections and dead letters are other mechanisms.
+            case CLASSIC -> draw(random, Use.RECEIVE, Use.FORWARD, Use.REPLY, Use.SELECT_BY_ID, Use.BLOCK);
         };
-        Use use = sender == Client.STOMP && drawn == Use.REPLY ? Use.RECEIVE : drawn;
+        Use use = (sender == Client.STOMP && drawn == Use.REPLY) || random.nextInt(6) == 0 ? Use.RECEIVE : drawn;
+        boolean floods = use == Use.LIMIT || use == Use.BLOCK;
         Letter letter = new Letter(
                 sender.isJms() && receiver.isJms() ? draw(random, Body.values()) : draw(random, Body.TEXT, Body.BYTES),
                 draw(random, Script.values()),
-                use == Use.LIMIT ? 10_000 : drawSize(random),
-                random.nextBoolean() && use != Use.LIMIT,
+                floods ? 10_000 : drawSize(random),
+                random.nextBoolean() && !floods,
                 random.nextBoolean(),
                 draw(random, 0, 4, 4, 9),
                 sender == Client.STOMP || receiver == Client.STOMP
                         ? draw(random, Correlation.NONE, Correlation.TEXT)
                         : draw(random, Correlation.values()),
                 0);
+        Reading reading = use == Use.RECEIVE ? draw(random, Reading.values()) : Reading.AT_ONCE;
+        Interruption interruption = Interruption.NONE;
+        if (letter.persistent() && !floods && use != Use.REPLY && random.nextBoolean()) {
+            interruption = Interruption.RESTART;
+        } else if (use == Use.RECEIVE && reading == Reading.AT_ONCE && receiver != Client.STOMP) {
+            // STOMP's default mode consumes a message when it is written.
+            interruption = draw(random, Interruption.NONE, Interruption.CUT, Interruption.FAILOVER);
+        }
         return new Scenario(
                 seed,
                 sender,
@@ -70,8 +89,34 @@ record Scenario(
                 receiver,
                 receiver.drawOptions(random),
                 use,
-                use == Use.RECEIVE ? draw(random, Reading.values()) : Reading.AT_ONCE,
+                reading,
                 random.nextBoolean(),
+                interruption,
+                letter);
+    }
+
+    private static Client drawClient(Random random) {
+        return draw(random, Client.ARTEMIS, Client.ARTEMIS, Client.CORE, Client.QPID, Client.STOMP, Client.CLASSIC);
+    }
+
+    boolean runsOnClassic() {
+        return sender == Client.CLASSIC && receiver == Client.CLASSIC;
+    }
+
+    /** No peer on the class path serves both OpenWire and another protocol, so Artemis' client stands in for Classic's there. */
+    Scenario forPeer() {
+        boolean replacesSender = sender == Client.CLASSIC && !runsOnClassic();
+        boolean replacesReceiver = receiver == Client.CLASSIC && !runsOnClassic();
+        return new Scenario(
+                seed,
+                replacesSender ? Client.ARTEMIS : sender,
+                replacesSender ? "" : senderOptions,
+                replacesReceiver ? Client.ARTEMIS : receiver,
+                replacesReceiver ? "" : receiverOptions,
+                use,
+                reading,
+                sessionPerSend,
+                interruption,
                 letter);
     }
 
@@ -91,13 +136,14 @@ record Scenario(
 
     /** The part that the table of differences can refer to. */
     String summary() {
-        return "%s to %s, %s %s, %s %s"
+        return "%s to %s, %s %s, %s %s, %s"
                 .formatted(
                         sender,
                         receiver,
                         use,
                         reading,
                         letter.persistent() ? "persistent" : "non-persistent",
-                        letter.body());
+                        letter.body(),
+                        interruption);
     }
 }

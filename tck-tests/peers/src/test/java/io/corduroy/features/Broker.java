@@ -4,7 +4,8 @@ import jakarta.jms.ConnectionFactory;
 import java.io.IOException;
 
 /** A running broker. Queues named {@code limited.*} dead-letter to {@code dead} and expire to {@code expired}.
- * Those named {@code once.*} dead-letter after one delivery, and those named {@code full.*} reject messages beyond 300 KiB. */
+ * Those named {@code once.*} dead-letter after one delivery, and those named {@code full.*} reject messages beyond 300 KiB.
+ * Those named {@code blocking.*} make senders wait at 100 KiB. */
 public interface Broker extends AutoCloseable {
     /** The redelivery delay of those queues, where the broker has the policy. They allow two deliveries. */
     long DELAY_MS = 100;

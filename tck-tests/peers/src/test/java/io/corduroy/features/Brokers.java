@@ -24,9 +24,11 @@ import org.apache.activemq.broker.BrokerService;
 import org.apache.activemq.broker.region.policy.PolicyEntry;
 import org.apache.activemq.broker.region.policy.PolicyMap;
 import org.apache.activemq.broker.region.policy.SharedDeadLetterStrategy;
+import org.apache.activemq.broker.region.policy.VMPendingQueueMessageStoragePolicy;
 import org.apache.activemq.command.ActiveMQQueue;
+import org.jspecify.annotations.Nullable;
 
-/** Starts each broker in memory, configured as {@link Broker} says and as docs/migration.md translates it. */
+/** Starts each broker, in memory unless it is to be restarted, configured as {@link Broker} says and as docs/migration.md translates it. */
 public final class Brokers {
     private record Running(
             int port, Map<String, Integer> ports, Function<String, ConnectionFactory> factories, AutoCloseable stop)
@@ -54,20 +56,21 @@ public final class Brokers {
     private Brokers() {}
 
     public static Broker corduroy() throws Exception {
-        return corduroy(CorduroyConnectionFactory::new, "listen");
+        return corduroy(null, CorduroyConnectionFactory::new, "listen");
     }
 
     /** Corduroy with Classic's client. */
     public static Broker openWire() throws Exception {
-        return corduroy(org.apache.activemq.ActiveMQConnectionFactory::new, "openwire");
+        return corduroy(null, org.apache.activemq.ActiveMQConnectionFactory::new, "openwire");
     }
 
     /** Corduroy for the clients of Artemis, Classic, Qpid and STOMP. */
-    public static Broker gateways() throws Exception {
-        return corduroy(ActiveMQConnectionFactory::new, "artemis", "openwire", "amqp", "stomp");
+    public static Broker gateways(Path directory) throws Exception {
+        return corduroy(directory, ActiveMQConnectionFactory::new, "artemis", "openwire", "amqp", "stomp");
     }
 
-    private static Broker corduroy(Function<String, ConnectionFactory> factories, String... listeners)
+    private static Broker corduroy(
+            @Nullable Path directory, Function<String, ConnectionFactory> factories, String... listeners)
             throws Exception {
         NodeConfig config = NodeConfig.parse("rules", """
                 destinations:
@@ -93,6 +96,9 @@ public final class Brokers {
                 .withAssignment("listen.address=127.0.0.1:0")
                 .withAssignment("log.segment-size=8MiB")
                 .withAssignment("node.partitions=2");
+        if (directory != null) {
+            config = config.withAssignment("node.data=" + directory);
+        }
         Map<String, Integer> ports = new HashMap<>();
         for (String listener : listeners) {
             ports.put(listener, LocalPorts.reserve());
@@ -104,23 +110,31 @@ public final class Brokers {
     }
 
     public static Broker classic(Path directory) throws Exception {
+        return classic(directory, false);
+    }
+
+    public static Broker classic(Path directory, boolean persistent) throws Exception {
         SharedDeadLetterStrategy dead = new SharedDeadLetterStrategy();
         dead.setDeadLetterQueue(new ActiveMQQueue("dead"));
         PolicyEntry limited = new PolicyEntry();
         limited.setQueue("limited.*");
         limited.setDeadLetterStrategy(dead);
+        PolicyEntry blocking = new PolicyEntry();
+        blocking.setQueue("blocking.*");
+        blocking.setMemoryLimit(100 << 10);
+        blocking.setPendingQueuePolicy(new VMPendingQueueMessageStoragePolicy());
         PolicyEntry others = new PolicyEntry();
         others.setPrioritizedMessages(true);
         PolicyMap policies = new PolicyMap();
-        policies.setPolicyEntries(List.of(limited));
+        policies.setPolicyEntries(List.of(limited, blocking));
         policies.setDefaultEntry(others);
 
         int port = LocalPorts.reserve();
         BrokerService classic = new BrokerService();
         classic.setBrokerName("features");
-        classic.setPersistent(false);
+        classic.setPersistent(persistent);
         classic.setUseJmx(false);
-        classic.setSchedulerSupport(true);
+        classic.setSchedulerSupport(!persistent);
         classic.setDestinationPolicy(policies);
         classic.setDataDirectoryFile(directory.toFile());
         classic.addConnector("tcp://127.0.0.1:" + port);
@@ -129,12 +143,17 @@ public final class Brokers {
     }
 
     public static Broker artemis(Path directory) throws Exception {
+        return artemis(directory, false);
+    }
+
+    public static Broker artemis(Path directory, boolean persistent) throws Exception {
         int port = LocalPorts.reserve();
         ConfigurationImpl configuration = new ConfigurationImpl();
         configuration.setBrokerInstance(directory.toFile());
         configuration
                 .setSecurityEnabled(false)
-                .setPersistenceEnabled(false)
+                .setPersistenceEnabled(persistent)
+                .setMaxDiskUsage(-1)
                 .setJMXManagementEnabled(false)
                 .setMessageExpiryScanPeriod(100)
                 .addQueueConfiguration(QueueConfiguration.of("dead").setRoutingType(RoutingType.ANYCAST))

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Passes TCP connections on to a local port, and can cut them. */
-final class Relay implements AutoCloseable {
+public final class Relay implements AutoCloseable {
     private final ServerSocket server = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
     private final List<Socket> sockets = new CopyOnWriteArrayList<>();
 
@@ -16,7 +16,7 @@ final class Relay implements AutoCloseable {
         void run() throws IOException;
     }
 
-    Relay(int targetPort) throws IOException {
+    public Relay(int targetPort) throws IOException {
         inBackground(() -> {
             while (true) {
                 Socket client = server.accept();
@@ -40,11 +40,11 @@ final class Relay implements AutoCloseable {
         thread.start();
     }
 
-    int port() {
+    public int port() {
         return server.getLocalPort();
     }
 
-    void cut() throws IOException {
+    public void cut() throws IOException {
         for (Socket socket : sockets) {
             socket.close();
         }
