@@ -115,7 +115,7 @@ record Letter(
     }
 
     static String describeValue(Object value) {
-        return value.getClass().getSimpleName() + " " + value;
+        return (value instanceof CharSequence ? "String" : value.getClass().getSimpleName()) + " " + value;
     }
 
     static String describe(byte[] bytes) {

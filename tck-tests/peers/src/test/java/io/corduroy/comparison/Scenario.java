@@ -75,19 +75,26 @@ record Scenario(
                         : draw(random, Correlation.values()),
                 0);
         Reading reading = use == Use.RECEIVE ? draw(random, Reading.values()) : Reading.AT_ONCE;
+        String receiverOptions = receiver.drawOptions(random);
+        // Without prefetch, Classic's client loses its pull in every other failover, on Classic too.
+        boolean canFailOver = receiver != Client.CLASSIC || !receiverOptions.contains("prefetchPolicy");
         Interruption interruption = Interruption.NONE;
         if (letter.persistent() && !floods && use != Use.REPLY && random.nextBoolean()) {
             interruption = Interruption.RESTART;
         } else if (use == Use.RECEIVE && reading == Reading.AT_ONCE && receiver != Client.STOMP) {
             // STOMP's default mode consumes a message when it is written.
-            interruption = draw(random, Interruption.NONE, Interruption.CUT, Interruption.FAILOVER);
+            interruption = draw(
+                    random,
+                    Interruption.NONE,
+                    Interruption.CUT,
+                    canFailOver ? Interruption.FAILOVER : Interruption.CUT);
         }
         return new Scenario(
                 seed,
                 sender,
                 sender.drawOptions(random),
                 receiver,
-                receiver.drawOptions(random),
+                receiverOptions,
                 use,
                 reading,
                 random.nextBoolean(),

@@ -160,7 +160,9 @@ class ScenarioComparisonTest {
                         aspect,
                         ours.getOrDefault(aspect, ScenarioRun.AS_SENT),
                         theirs.getOrDefault(aspect, ScenarioRun.AS_SENT)))
-                .filter(each -> !each.corduroy().equals(each.peer()))
+                // A failure needs a reason also if the peer shares it, because the scenario has then compared nothing.
+                .filter(each ->
+                        !each.corduroy().equals(each.peer()) || each.aspect().equals(OUTCOME))
                 .toList();
     }
 
