@@ -144,6 +144,18 @@ public final class StompClient implements AutoCloseable {
         return skipped.isEmpty() ? readFromSocket() : skipped.remove();
     }
 
+    /** Whether a frame has begun to arrive. The line ends between frames are skipped. */
+    public boolean hasFrame() throws IOException {
+        while (skipped.isEmpty() && in.available() > 0) {
+            in.mark(1);
+            if (in.read() != '\n') {
+                in.reset();
+                return true;
+            }
+        }
+        return !skipped.isEmpty();
+    }
+
     /** All frames until the broker closes the connection. */
     public List<Frame> readToEnd() throws IOException {
         List<Frame> frames = new ArrayList<>();

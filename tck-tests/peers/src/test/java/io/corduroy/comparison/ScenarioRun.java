@@ -8,6 +8,7 @@ import io.corduroy.comparison.Scenario.Interruption;
 import io.corduroy.comparison.Scenario.Reading;
 import io.corduroy.features.Relay;
 import io.corduroy.harness.Await;
+import jakarta.jms.JMSException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -175,7 +176,7 @@ final class ScenarioRun {
                 inbox = receiver().open(queue, null);
             }
             for (int whole = 1; whole < count; ) {
-                Arrival arrival = inbox.next(waitMs);
+                Arrival arrival = nextAfterCut(inbox);
                 if (arrival == null) {
                     return "lost or out of order after the cut";
                 }
@@ -187,6 +188,18 @@ final class ScenarioRun {
             closeParties();
         }
         return AS_SENT;
+    }
+
+    /** Artemis' JMS client reads a large map while it receives it, and throws if the cut has interrupted that body. */
+    private @Nullable Arrival nextAfterCut(Inbox inbox) throws Exception {
+        try {
+            return inbox.next(waitMs);
+        } catch (JMSException e) {
+            if (!String.valueOf(e.getMessage()).contains("Large Message Transmission interrupted")) {
+                throw e;
+            }
+            return inbox.next(waitMs);
+        }
     }
 
     private String forward() throws Exception {

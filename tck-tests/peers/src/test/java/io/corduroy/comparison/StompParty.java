@@ -4,11 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.corduroy.comparison.Letter.Body;
 import io.corduroy.comparison.Letter.Correlation;
+import io.corduroy.harness.Await;
 import io.corduroy.harness.StompClient;
 import io.corduroy.harness.StompClient.Frame;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.SocketTimeoutException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -50,16 +50,14 @@ final class StompParty implements Party {
         return new Inbox() {
             @Override
             public @Nullable Arrival next(long waitMs) throws IOException {
-                client.socket().setSoTimeout((int) waitMs);
-                try {
-                    Frame frame = client.read();
-                    if (!frame.command().equals("MESSAGE")) {
-                        throw new IOException(frame.header("message"));
-                    }
-                    return () -> fieldsOf(frame);
-                } catch (SocketTimeoutException e) {
+                if (!Await.atMost(waitMs, client::hasFrame)) {
                     return null;
                 }
+                Frame frame = client.read();
+                if (!frame.command().equals("MESSAGE")) {
+                    throw new IOException(frame.header("message"));
+                }
+                return () -> fieldsOf(frame);
             }
 
             /** The subscription ends with the connection. */
