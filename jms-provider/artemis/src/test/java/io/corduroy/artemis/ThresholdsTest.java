@@ -267,7 +267,7 @@ class ThresholdsTest {
     void subscribersWhoseBatchesExceedTheirShareMissNothing() throws Exception {
         long percent = Math.max(1, (16L << 20) * 100 / Runtime.getRuntime().maxMemory());
         long subscribers =
-                (Runtime.getRuntime().maxMemory() / 100 * percent >> 20) / 2; // a MiB tracks 768 messages at most
+                ((Runtime.getRuntime().maxMemory() / 100 * percent) >> 20) / 2; // a MiB tracks 768 messages at most
         int count = 3_000;
         settings.put("node.heap-share", String.valueOf(percent));
         restart();
