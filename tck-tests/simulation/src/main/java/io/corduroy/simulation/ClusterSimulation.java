@@ -110,7 +110,7 @@ public final class ClusterSimulation implements Run {
         quietUs = scenario.roles().isEmpty()
                 ? QuietPhase.WITHOUT_APPLICATIONS_US
                 : SOON_US + (settings.broker().graceMs() + world.clockErrorMs()) * 1_000;
-        population = new Population(world, network, ledger, cluster, scenario);
+        population = new Population(world, network, ledger, cluster, cluster, scenario);
         streams = scenario.topicsWithoutKeys().stream()
                 .filter(topic -> newDestinations.apply(topic).stream())
                 .toList();

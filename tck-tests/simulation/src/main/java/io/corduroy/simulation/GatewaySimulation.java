@@ -59,7 +59,6 @@ public final class GatewaySimulation implements Run {
         Ledger ledger = new Ledger(world, totals);
         ledger.useSettings(settings.broker().newDestinations());
         node = new SimulatedNode(world, network, settings, ledger, Mutant.NONE);
-        node.forwards = true;
         Stage stage = new Stage(world, totals, network, node.addresses(), any -> world.nowMs(), node::onAttached);
         workload = overloads ? new OverloadWorkload(stage, mutant)::run : new GatewayWorkload(stage, node, mutant)::run;
     }

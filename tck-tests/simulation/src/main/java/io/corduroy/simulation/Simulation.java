@@ -72,7 +72,6 @@ public final class Simulation implements Run {
         newDestinations = settings.broker().newDestinations();
         ledger.useSettings(newDestinations);
         node = new SimulatedNode(world, network, settings, ledger, mutant);
-        node.forwards |= mix == Mix.RULES || mix == Mix.LIMITS;
         Scenario scenario = new Scenario(
                         chance,
                         partitions,
@@ -88,7 +87,7 @@ public final class Simulation implements Run {
         quietUs = scenario.roles().isEmpty() && mix != Mix.RULES && mix != Mix.LIMITS && mix != Mix.BOOKINGS
                 ? QuietPhase.WITHOUT_APPLICATIONS_US
                 : 20 * SECOND_US;
-        population = new Population(world, network, ledger, node, scenario);
+        population = new Population(world, network, ledger, node, node, scenario);
         weather = new NodeFaults(world);
     }
 

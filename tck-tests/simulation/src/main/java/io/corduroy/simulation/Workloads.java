@@ -10,9 +10,9 @@ import io.corduroy.simulation.routing.LimitsWorkload;
 import io.corduroy.simulation.routing.OlderTopicsWorkload;
 import io.corduroy.simulation.routing.RoutingWorkload;
 import io.corduroy.simulation.routing.RulesWorkload;
+import io.corduroy.simulation.script.AdminDesk;
 import io.corduroy.simulation.script.Feature;
 import io.corduroy.simulation.script.Mix;
-import io.corduroy.simulation.script.PolicyOrigin;
 import io.corduroy.simulation.script.Stage;
 import io.corduroy.simulation.transactions.BookingWorkload;
 import io.corduroy.simulation.world.World;
@@ -81,29 +81,29 @@ final class Workloads {
         return mix.has(Feature.ROUTING, seed) || mix == Mix.RULES || mix == Mix.LIMITS || mix.has(Feature.KAFKA, seed);
     }
 
-    static void start(Mix mix, Stage stage, PolicyOrigin origin, Population population) {
+    static void start(Mix mix, Stage stage, AdminDesk desk, Population population) {
         long seed = stage.world.seed();
         if (mix.has(Feature.ROUTING, seed)) {
             population.add(new RoutingWorkload(stage).start());
             population.add(new OlderTopicsWorkload(stage).start());
         }
         if (mix == Mix.RULES) {
-            population.add(new RulesWorkload(stage).start());
+            population.add(new RulesWorkload(stage, desk).start());
         }
         if (mix == Mix.BOOKINGS) {
             population.add(new BookingWorkload(stage).start());
         }
         if (mix == Mix.LIMITS) {
-            population.add(new LimitsWorkload(stage).start());
+            population.add(new LimitsWorkload(stage, desk).start());
         }
         if (mix.has(Feature.GROUPS, seed)) {
-            population.add(new GroupWorkload(stage).start());
+            population.add(new GroupWorkload(stage, desk).start());
         }
         if (mix == Mix.CONSUMERS) {
             population.add(new ConsumerGroupWorkload(stage).start());
         }
         if (mix.has(Feature.ACCESS, seed)) {
-            population.add(new AccessWorkload(stage, origin).start());
+            population.add(new AccessWorkload(stage, desk).start());
         }
         if (mix.has(Feature.KAFKA, seed)) {
             population.add(new KafkaWorkload(stage).start());

@@ -57,7 +57,7 @@ class WorkloadsTest {
                 Arguments.of(
                         Feature.GROUPS,
                         SINGLE,
-                        22,
+                        40,
                         with(groups, "group members killed", "group commits with UNKNOWN_MEMBER_ID")),
                 Arguments.of(Feature.GROUPS, CLUSTER, 4, groups),
                 Arguments.of(

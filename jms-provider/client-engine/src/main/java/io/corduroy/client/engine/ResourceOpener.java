@@ -286,13 +286,7 @@ final class ResourceOpener {
                 partition,
                 Repetition.REPEATED,
                 id -> new ClientFrame.GatherTopics(partition, id, share.name),
-                Completion.of(completion::onDone, failure -> {
-                    if (failure.code() == ErrorCode.UNSUPPORTED_VERSION) { // an older server gathers nothing
-                        completion.onDone(Nothing.NOTHING);
-                    } else {
-                        completion.onFailed(failure);
-                    }
-                }));
+                completion);
     }
 
     void open(DestinationState destination) {

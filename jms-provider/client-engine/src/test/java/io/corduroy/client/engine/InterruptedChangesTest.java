@@ -56,7 +56,7 @@ class InterruptedChangesTest extends EngineFixture {
     void aRemovalWhosePartitionFailsOverMayBePartlyDone(AdminVerb verb) {
         loseResponseTo(verb);
 
-        new AdminOperation(engine, true, outcome).execute(new AdminRequest(verb, argumentsOf(verb)));
+        new AdminOperation(engine, outcome).execute(new AdminRequest(verb, argumentsOf(verb)));
 
         assertPartlyDone();
     }
@@ -72,7 +72,7 @@ class InterruptedChangesTest extends EngineFixture {
         };
         open();
 
-        new AdminOperation(engine, true, outcome)
+        new AdminOperation(engine, outcome)
                 .execute(new AdminRequest(AdminVerb.TOPIC_ALTER, Map.of("name", "events", "compact", "true")));
         broker.run();
 

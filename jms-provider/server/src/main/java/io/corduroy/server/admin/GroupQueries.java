@@ -158,7 +158,7 @@ final class GroupQueries {
 
     private CompletableFuture<List<Map<String, String>>> admin(AdminVerb verb, Map<String, String> arguments) {
         CompletableFuture<List<Map<String, String>>> rows = new CompletableFuture<>();
-        new AdminOperation(engine, true, completing(rows)).execute(new AdminRequest(verb, arguments));
+        new AdminOperation(engine, completing(rows)).execute(new AdminRequest(verb, arguments));
         return rows;
     }
 

@@ -160,7 +160,7 @@ public final class InternalClients implements Forwarder {
             DestinationName name, int partition, boolean create, Consumer<Optional<Map<String, String>>> whenEnded) {
         this.<List<Map<String, String>>>lend(
                 Purpose.CONFIRMATIONS,
-                (engine, done) -> new AdminOperation(engine, true, done)
+                (engine, done) -> new AdminOperation(engine, done)
                         .withTimer(loop::schedule)
                         .confirmShare(name, partition, create),
                 Completion.of(
@@ -209,7 +209,7 @@ public final class InternalClients implements Forwarder {
         onLoop(completion, () -> {
             InternalClient client = newClient();
             Completion<List<Map<String, String>>> closing = after(client::end, completion);
-            client.whenOpen(closing.after(open -> new AdminOperation(client.engine, true, closing)
+            client.whenOpen(closing.after(open -> new AdminOperation(client.engine, closing)
                     .withTimer(loop::schedule)
                     .execute(request)));
         });
@@ -222,14 +222,14 @@ public final class InternalClients implements Forwarder {
 
     /** Starts an operation on the shared client. */
     public void run(Consumer<AdminOperation> start, Completion<List<Map<String, String>>> completion) {
-        withEngine((engine, done) -> start.accept(new AdminOperation(engine, true, done)), completion);
+        withEngine((engine, done) -> start.accept(new AdminOperation(engine, done)), completion);
     }
 
     /** Asks a partition for the access policy. */
     void readPolicy(int partition, Completion<List<Map<String, String>>> completion) {
         lend(
                 Purpose.POLICY,
-                (engine, done) -> new AdminOperation(engine, true, done)
+                (engine, done) -> new AdminOperation(engine, done)
                         .executeAt(partition, new AdminRequest(AdminVerb.ACL_LIST, Map.of())),
                 completion);
     }

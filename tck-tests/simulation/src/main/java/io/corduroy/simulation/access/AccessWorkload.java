@@ -3,9 +3,9 @@ package io.corduroy.simulation.access;
 import io.corduroy.client.engine.Failure;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
+import io.corduroy.simulation.script.AdminDesk;
 import io.corduroy.simulation.script.Destinations;
 import io.corduroy.simulation.script.MessageModel;
-import io.corduroy.simulation.script.PolicyOrigin;
 import io.corduroy.simulation.script.Publisher;
 import io.corduroy.simulation.script.Receiver;
 import io.corduroy.simulation.script.Stage;
@@ -49,7 +49,7 @@ public final class AccessWorkload implements Workload {
     private boolean calm;
     private boolean changing = true;
 
-    public AccessWorkload(Stage stage, PolicyOrigin origin) {
+    public AccessWorkload(Stage stage, AdminDesk origin) {
         this.stage = stage;
         chance = stage.world.chance("access");
         editor = new RuleEditor(stage.world, origin);

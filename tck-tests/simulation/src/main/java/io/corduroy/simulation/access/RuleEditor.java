@@ -4,7 +4,7 @@ import io.corduroy.client.engine.Completion;
 import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
-import io.corduroy.simulation.script.PolicyOrigin;
+import io.corduroy.simulation.script.AdminDesk;
 import io.corduroy.simulation.world.World;
 import java.util.Map;
 import java.util.TreeMap;
@@ -14,9 +14,9 @@ final class RuleEditor {
     private static final long RETRY_US = 300_000;
 
     private final World world;
-    private final PolicyOrigin origin;
+    private final AdminDesk origin;
 
-    RuleEditor(World world, PolicyOrigin origin) {
+    RuleEditor(World world, AdminDesk origin) {
         this.world = world;
         this.origin = origin;
     }

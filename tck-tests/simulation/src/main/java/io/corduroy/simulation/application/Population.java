@@ -8,6 +8,7 @@ import io.corduroy.protocol.routing.TopicPattern;
 import io.corduroy.simulation.history.Ledger;
 import io.corduroy.simulation.network.SimulatedNetwork;
 import io.corduroy.simulation.replay.Replayer;
+import io.corduroy.simulation.script.AdminDesk;
 import io.corduroy.simulation.script.Workload;
 import io.corduroy.simulation.world.Chance;
 import io.corduroy.simulation.world.Ingredient;
@@ -24,6 +25,7 @@ public final class Population {
     private final SimulatedNetwork network;
     private final Ledger ledger;
     private final NodeView node;
+    private final AdminDesk desk;
     private final Scenario scenario;
     private final Chance chance;
     private final ReplyAddresses replyAddresses = new ReplyAddresses();
@@ -45,11 +47,13 @@ public final class Population {
         }
     }
 
-    public Population(World world, SimulatedNetwork network, Ledger ledger, NodeView node, Scenario scenario) {
+    public Population(
+            World world, SimulatedNetwork network, Ledger ledger, NodeView node, AdminDesk desk, Scenario scenario) {
         this.world = world;
         this.network = network;
         this.ledger = ledger;
         this.node = node;
+        this.desk = desk;
         this.scenario = scenario;
         chance = world.chance("population");
     }
@@ -79,7 +83,13 @@ public final class Population {
                 .flatMap(session -> session.consumers().stream())
                 .anyMatch(consumer -> TopicPattern.of(consumer.destination()).isPresent());
         Replayer replayer = new Replayer(
-                world, network, ledger, config, wildcards, partition -> node.onAttached(config.instance(), partition));
+                world,
+                network,
+                desk,
+                ledger,
+                config,
+                wildcards,
+                partition -> node.onAttached(config.instance(), partition));
         workloads.add(replayer);
         replayer.start(this::startReplayer);
     }

@@ -18,8 +18,8 @@ import io.corduroy.simulation.network.SimulatedNetwork;
 import io.corduroy.simulation.node.DispatchChecker;
 import io.corduroy.simulation.node.NodeSettings;
 import io.corduroy.simulation.node.PartitionFinalCheck;
+import io.corduroy.simulation.script.AdminDesk;
 import io.corduroy.simulation.script.OpenCalls;
-import io.corduroy.simulation.script.PolicyOrigin;
 import io.corduroy.simulation.world.Chance;
 import io.corduroy.simulation.world.Tunings;
 import io.corduroy.simulation.world.World;
@@ -31,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -38,7 +39,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A simulated cluster: its machines, their network and the checks. */
-public final class SimulatedCluster implements NodeView, PolicyOrigin {
+public final class SimulatedCluster implements NodeView, AdminDesk {
 
     private static final int PEER_PORT = 9_760;
 
@@ -59,7 +60,7 @@ public final class SimulatedCluster implements NodeView, PolicyOrigin {
     private final List<String> addresses;
     private final List<Machine> machines = new ArrayList<>();
     private final TreeMap<Integer, PartitionView> thrones = new TreeMap<>();
-    private int policyChanges;
+    private int commands;
 
     long mirrorKeepBytes;
     ReplicaConfig replication = ReplicaConfig.standard();
@@ -180,15 +181,23 @@ public final class SimulatedCluster implements NodeView, PolicyOrigin {
         return ledger.totals();
     }
 
-    /** Uses the nodes in turn. */
     @Override
     public void changePolicy(AdminRequest request, Completion<List<Map<String, String>>> completion) {
-        Machine machine = machines.get(policyChanges++ % machines.size());
+        onNextNode(completion, process -> process.changePolicy(request, completion));
+    }
+
+    @Override
+    public void execute(AdminRequest request, Completion<List<Map<String, String>>> completion) {
+        onNextNode(completion, process -> process.operate(request, completion));
+    }
+
+    private void onNextNode(Completion<?> completion, Consumer<MachineProcess> command) {
+        Machine machine = machines.get(commands++ % machines.size());
         MachineProcess process = machine.process();
         if (process == null || !machine.isAwake()) {
             completion.onFailed(OpenCalls.NODE_DOWN);
         } else {
-            process.changePolicy(request, completion);
+            command.accept(process);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.corduroy.simulation.groups;
 
+import io.corduroy.simulation.script.AdminDesk;
 import io.corduroy.simulation.script.Stage;
 import io.corduroy.simulation.script.Workload;
 import io.corduroy.simulation.world.Chance;
@@ -14,14 +15,16 @@ public final class GroupWorkload implements Workload {
     final Stage stage;
     final GroupModel model;
     final String name;
+    private final AdminDesk desk;
     private final Chance chance;
     private long calmSince = Long.MAX_VALUE;
     private int running;
     private boolean settled;
     private boolean retired;
 
-    public GroupWorkload(Stage stage) {
+    public GroupWorkload(Stage stage, AdminDesk desk) {
         this.stage = stage;
+        this.desk = desk;
         chance = stage.world.chance("groups");
         name = "group " + chance.between(0, 99);
         model = new GroupModel(rule -> stage.world.violated("groups: " + rule));
@@ -31,7 +34,7 @@ public final class GroupWorkload implements Workload {
         for (int i = chance.between(2, 4); i > 0; i--) {
             add(chance.oneIn(2) ? "" : "static " + i);
         }
-        stage.connect("", connection -> new RetiredStream(stage, connection, () -> retired = true).start());
+        stage.connect("", connection -> new RetiredStream(stage, desk, connection, () -> retired = true).start());
         return this;
     }
 

@@ -1,13 +1,13 @@
 package io.corduroy.simulation.groups;
 
 import io.corduroy.client.engine.Failure;
-import io.corduroy.client.engine.admin.AdminOperation;
 import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.group.GroupOffset;
 import io.corduroy.protocol.group.GroupRequest;
 import io.corduroy.protocol.group.GroupResponse;
+import io.corduroy.simulation.script.AdminDesk;
 import io.corduroy.simulation.script.ScriptedConnection;
 import io.corduroy.simulation.script.Stage;
 import java.util.List;
@@ -24,12 +24,14 @@ final class RetiredStream {
     private static final long POLL_US = 300_000;
 
     private final Stage stage;
+    private final AdminDesk desk;
     private final ScriptedConnection connection;
     private final String group;
     private final Runnable whenEnded;
 
-    RetiredStream(Stage stage, ScriptedConnection connection, Runnable whenEnded) {
+    RetiredStream(Stage stage, AdminDesk desk, ScriptedConnection connection, Runnable whenEnded) {
         this.stage = stage;
+        this.desk = desk;
         this.connection = connection;
         this.group = "jobs " + connection.chance.between(0, 99);
         this.whenEnded = whenEnded;
@@ -107,8 +109,7 @@ final class RetiredStream {
             Map<String, String> arguments,
             Consumer<List<Map<String, String>>> next,
             Consumer<Failure> otherwise) {
-        new AdminOperation(connection.engine, false, connection.then(next, otherwise))
-                .execute(new AdminRequest(verb, new TreeMap<>(arguments)));
+        desk.execute(new AdminRequest(verb, new TreeMap<>(arguments)), connection.then(next, otherwise));
     }
 
     private void call(GroupRequest request, Consumer<GroupResponse> next) {

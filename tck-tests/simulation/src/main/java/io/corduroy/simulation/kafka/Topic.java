@@ -45,7 +45,7 @@ final class Topic {
         Runnable again = () -> create(stage, admin, client, next);
         Runnable open = () -> admin.engine.openShares(
                 name, admin.then(done -> locate(stage, admin, client, next), failure -> again.run()));
-        new AdminOperation(admin.engine, false, admin.then(rows -> open.run(), failure -> {
+        new AdminOperation(admin.engine, admin.then(rows -> open.run(), failure -> {
                     stage.count("creations failed with " + failure.code());
                     (failure.code() == ErrorCode.DESTINATION_CONFLICT ? open : again).run();
                 }))
@@ -83,7 +83,6 @@ final class Topic {
         stage.useHashModulus(modulus);
         new AdminOperation(
                         admin.engine,
-                        false,
                         admin.then(
                                 rows -> open(
                                         stage,

@@ -49,6 +49,10 @@ final class NodeClients implements Forwarder {
         operate(operation -> operation.executeAt(1, request), calls.add(completion));
     }
 
+    void execute(AdminRequest request, Completion<List<Map<String, String>>> completion) {
+        operate(operation -> operation.execute(request), calls.add(completion));
+    }
+
     @Override
     public void forward(DestinationName outbox, DestinationName target, Consumer<Optional<String>> whenEnded) {
         this.<Nothing>run(ending(whenEnded), (connection, done) -> {
@@ -130,7 +134,7 @@ final class NodeClients implements Forwarder {
     }
 
     private void operate(Consumer<AdminOperation> start, Completion<List<Map<String, String>>> completion) {
-        run(completion, (connection, done) -> start.accept(new AdminOperation(connection.engine, true, done)));
+        run(completion, (connection, done) -> start.accept(new AdminOperation(connection.engine, done)));
     }
 
     /** The completion is called once, in an event of its own, which is followed by a turn of every partition. */

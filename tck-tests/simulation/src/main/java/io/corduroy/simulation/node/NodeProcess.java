@@ -161,10 +161,6 @@ public final class NodeProcess {
         return partitions;
     }
 
-    boolean forwards() {
-        return node.forwards;
-    }
-
     MetadataImage image() {
         return new MetadataImage(
                 1,

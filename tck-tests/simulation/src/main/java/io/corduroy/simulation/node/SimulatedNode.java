@@ -10,9 +10,8 @@ import io.corduroy.simulation.history.Ledger;
 import io.corduroy.simulation.history.Totals;
 import io.corduroy.simulation.meaning.RoundTrips;
 import io.corduroy.simulation.network.SimulatedNetwork;
-import io.corduroy.simulation.script.Feature;
+import io.corduroy.simulation.script.AdminDesk;
 import io.corduroy.simulation.script.OpenCalls;
-import io.corduroy.simulation.script.PolicyOrigin;
 import io.corduroy.simulation.world.Chance;
 import io.corduroy.simulation.world.World;
 import java.io.IOException;
@@ -24,7 +23,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** A simulated standalone machine: a disk, and a node process that crashes and restarts. */
-public final class SimulatedNode implements NodeView, PolicyOrigin {
+public final class SimulatedNode implements NodeView, AdminDesk {
 
     private static final long LONGEST_DOWN_US = 2_000_000;
     private static final long ORDERLY_STOP_US = 500_000;
@@ -54,9 +53,6 @@ public final class SimulatedNode implements NodeView, PolicyOrigin {
     private long life = 1;
     private boolean calm;
 
-    /** Whether messages can move between partitions. Otherwise each has its own dead-letter queue. */
-    public boolean forwards;
-
     public SimulatedNode(World world, SimulatedNetwork network, NodeSettings settings, Ledger ledger, Mutant mutant) {
         this.world = world;
         this.network = network;
@@ -64,7 +60,6 @@ public final class SimulatedNode implements NodeView, PolicyOrigin {
         this.ledger = ledger;
         this.totals = ledger.totals();
         this.mutant = mutant;
-        forwards = Feature.ROUTING.isIn(world.seed());
         chance = world.chance("node");
         disk = new SimulatedDisk(chance.between(0, Long.MAX_VALUE - 1));
         diskTrouble = new DiskTrouble(world, disk, totals, "disk");
@@ -214,6 +209,15 @@ public final class SimulatedNode implements NodeView, PolicyOrigin {
             completion.onFailed(OpenCalls.NODE_DOWN);
         } else {
             process.clients.changePolicy(request, completion);
+        }
+    }
+
+    @Override
+    public void execute(AdminRequest request, Completion<List<Map<String, String>>> completion) {
+        if (process == null) {
+            completion.onFailed(OpenCalls.NODE_DOWN);
+        } else {
+            process.clients.execute(request, completion);
         }
     }
 

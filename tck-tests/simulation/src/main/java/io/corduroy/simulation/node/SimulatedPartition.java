@@ -44,9 +44,6 @@ public final class SimulatedPartition {
 
     private final DispatchChecker watch;
 
-    /** Virtual topics need one. The other runs keep dead letters on their partition. */
-    private final Optional<Forwarder> forwarder;
-
     private final PassFaults passes;
     private final CopyCounter copies;
     private final InPlaceReads fetches;
@@ -63,7 +60,6 @@ public final class SimulatedPartition {
         passes = new PassFaults(process.world, process.totals);
         copies = new CopyCounter(process.totals);
         fetches = new InPlaceReads(process.totals);
-        forwarder = process.forwards() ? Optional.of(process.clients) : Optional.empty();
     }
 
     void start(Storage storage, long logId) throws IOException {
@@ -260,7 +256,7 @@ public final class SimulatedPartition {
 
         @Override
         public Optional<Forwarder> forwarder() {
-            return forwarder;
+            return Optional.of(process.clients);
         }
 
         @Override

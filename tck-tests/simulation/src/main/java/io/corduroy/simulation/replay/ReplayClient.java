@@ -9,7 +9,6 @@ import io.corduroy.client.engine.ProducerIdentity;
 import io.corduroy.client.engine.Route;
 import io.corduroy.client.engine.SendCompletion;
 import io.corduroy.client.engine.SendRequest;
-import io.corduroy.client.engine.admin.AdminOperation;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
@@ -18,6 +17,7 @@ import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.message.MessageEncoder;
 import io.corduroy.protocol.message.MessageFields;
 import io.corduroy.simulation.history.Outcome;
+import io.corduroy.simulation.script.AdminDesk;
 import io.corduroy.simulation.script.ScriptedConnection;
 import io.corduroy.simulation.world.Chance;
 import java.nio.ByteBuffer;
@@ -37,15 +37,17 @@ final class ReplayClient {
     String trouble = "";
 
     private final ScriptedConnection connection;
+    private final AdminDesk desk;
     private final ClientEngine engine;
     private final Chance chance;
     private final ReplayModel model;
     private final Map<Integer, Long> sequences = new TreeMap<>();
     private int consumers;
 
-    ReplayClient(ScriptedConnection connection, Chance chance, ReplayModel model) {
+    ReplayClient(ScriptedConnection connection, AdminDesk desk, Chance chance, ReplayModel model) {
         this.connection = connection;
         this.engine = connection.engine;
+        this.desk = desk;
         this.chance = chance;
         this.model = model;
         engine.openSession(SESSION);
@@ -64,8 +66,7 @@ final class ReplayClient {
             Map<String, String> arguments,
             Consumer<List<Map<String, String>>> next,
             Consumer<Failure> otherwise) {
-        new AdminOperation(engine, false, then(next, otherwise))
-                .execute(new AdminRequest(verb, new TreeMap<>(arguments)));
+        desk.execute(new AdminRequest(verb, new TreeMap<>(arguments)), then(next, otherwise));
     }
 
     /** The arguments that name a queue, or the subscription of a topic. */

@@ -7,6 +7,7 @@ import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.ReplayPoint;
 import io.corduroy.simulation.history.Ledger;
 import io.corduroy.simulation.network.SimulatedNetwork;
+import io.corduroy.simulation.script.AdminDesk;
 import io.corduroy.simulation.script.ScriptedConnection;
 import io.corduroy.simulation.script.Workload;
 import io.corduroy.simulation.world.Chance;
@@ -46,6 +47,7 @@ public final class Replayer implements Workload {
     public Replayer(
             World world,
             SimulatedNetwork network,
+            AdminDesk desk,
             Ledger ledger,
             EngineConfig config,
             boolean queueOnly,
@@ -55,7 +57,7 @@ public final class Replayer implements Workload {
         chance = world.chance("replayer " + config.instance());
         model = new ReplayModel(world);
         connection = new ScriptedConnection(world, network, config, attached);
-        client = new ReplayClient(connection, chance, model);
+        client = new ReplayClient(connection, desk, chance, model);
         source = new DestinationName(
                 !queueOnly && chance.oneIn(2) ? DestinationName.Kind.TOPIC : DestinationName.Kind.QUEUE, "replayed");
         stream = !source.kind().isQueue() && chance.oneIn(2);
@@ -215,10 +217,7 @@ public final class Replayer implements Workload {
     }
 
     private void fork(Map<String, String> arguments, List<ReplayModel.Sent> expected, Runnable next) {
-        // Explicit layouts need the administration service, which simulated nodes lack: the fork gets the same home.
-        do {
-            forks++;
-        } while (connection.engine.partitionOfName("fork " + forks) != connection.engine.partitionOf(source));
+        forks++;
         DestinationName target = new DestinationName(DestinationName.Kind.QUEUE, "fork " + forks);
         arguments.put("new", target.name());
         client.administer(

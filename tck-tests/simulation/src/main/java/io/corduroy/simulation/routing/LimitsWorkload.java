@@ -3,7 +3,6 @@ package io.corduroy.simulation.routing;
 import io.corduroy.client.engine.ConsumerSpec;
 import io.corduroy.client.engine.Delivery;
 import io.corduroy.client.engine.Failure;
-import io.corduroy.client.engine.admin.AdminOperation;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
@@ -13,6 +12,7 @@ import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.message.MessageEncoder;
 import io.corduroy.protocol.message.MessageFields;
 import io.corduroy.simulation.history.TestMessage;
+import io.corduroy.simulation.script.AdminDesk;
 import io.corduroy.simulation.script.Destinations;
 import io.corduroy.simulation.script.MessageModel;
 import io.corduroy.simulation.script.Publisher;
@@ -45,6 +45,7 @@ public final class LimitsWorkload implements Workload {
     private static final int MIN_ROUNDS = 2;
 
     private final Stage stage;
+    private final AdminDesk desk;
     private final Chance chance;
     private final MessageModel numbers;
     private final List<Script> scripts = new ArrayList<>();
@@ -66,8 +67,9 @@ public final class LimitsWorkload implements Workload {
 
     private record Sent(long number, int bytes) {}
 
-    public LimitsWorkload(Stage stage) {
+    public LimitsWorkload(Stage stage, AdminDesk desk) {
         this.stage = stage;
+        this.desk = desk;
         chance = stage.world.chance("limits");
         numbers = new MessageModel(stage.world::violated, FIRST_NUMBER);
     }
@@ -373,7 +375,7 @@ public final class LimitsWorkload implements Workload {
         }
     }
 
-    private static void stat(ScriptedConnection connection, DestinationName queue, Consumer<Map<String, String>> next) {
+    private void stat(ScriptedConnection connection, DestinationName queue, Consumer<Map<String, String>> next) {
         administer(
                 connection,
                 AdminVerb.QUEUE_STAT,
@@ -382,14 +384,13 @@ public final class LimitsWorkload implements Workload {
                 failure -> stat(connection, queue, next));
     }
 
-    private static void administer(
+    private void administer(
             ScriptedConnection connection,
             AdminVerb verb,
             Map<String, String> arguments,
             Consumer<List<Map<String, String>>> next,
             Consumer<Failure> otherwise) {
-        new AdminOperation(connection.engine, false, connection.then(next, otherwise))
-                .execute(new AdminRequest(verb, new TreeMap<>(arguments)));
+        desk.execute(new AdminRequest(verb, new TreeMap<>(arguments)), connection.then(next, otherwise));
     }
 
     @Override

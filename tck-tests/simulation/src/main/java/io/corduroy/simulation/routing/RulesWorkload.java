@@ -4,7 +4,6 @@ import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.ConsumerSpec;
 import io.corduroy.client.engine.Delivery;
 import io.corduroy.client.engine.Failure;
-import io.corduroy.client.engine.admin.AdminOperation;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
@@ -13,6 +12,7 @@ import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.simulation.node.NodeSettings;
+import io.corduroy.simulation.script.AdminDesk;
 import io.corduroy.simulation.script.Destinations;
 import io.corduroy.simulation.script.MessageModel;
 import io.corduroy.simulation.script.Publisher;
@@ -40,6 +40,7 @@ public final class RulesWorkload implements Workload {
     private static final int MIN_ROUNDS = 20;
 
     private final Stage stage;
+    private final AdminDesk desk;
     private final Chance chance;
     private final MessageModel model;
     private final DestinationName feed;
@@ -52,8 +53,9 @@ public final class RulesWorkload implements Workload {
     private int senders;
     private boolean calm;
 
-    public RulesWorkload(Stage stage) {
+    public RulesWorkload(Stage stage, AdminDesk desk) {
         this.stage = stage;
+        this.desk = desk;
         chance = stage.world.chance("rules");
         model = new MessageModel(rule -> stage.world.violated("rules: " + rule), FIRST_NUMBER);
         feed = named(DestinationName.Kind.TOPIC, "feed ");
@@ -99,23 +101,14 @@ public final class RulesWorkload implements Workload {
             startClients();
             return;
         }
-        new AdminOperation(
-                        connection.engine,
-                        false,
-                        connection.then(
-                                rows -> bind(connection, index + 1),
-                                failure -> bind(
-                                        connection,
-                                        index + (failure.code() == ErrorCode.SUBSCRIPTION_CONFLICT ? 1 : 0))))
-                .execute(new AdminRequest(
-                        AdminVerb.TOPIC_BIND,
-                        new TreeMap<>(Map.of(
-                                "topic",
-                                feed.name(),
-                                "queue",
-                                boundQueues.get(index).name(),
-                                "selector",
-                                "number % 2 = " + index))));
+        Map<String, String> arguments = Map.of(
+                "topic", feed.name(), "queue", boundQueues.get(index).name(), "selector", "number % 2 = " + index);
+        desk.execute(
+                new AdminRequest(AdminVerb.TOPIC_BIND, new TreeMap<>(arguments)),
+                connection.then(
+                        rows -> bind(connection, index + 1),
+                        failure ->
+                                bind(connection, index + (failure.code() == ErrorCode.SUBSCRIPTION_CONFLICT ? 1 : 0))));
     }
 
     private void startClients() {

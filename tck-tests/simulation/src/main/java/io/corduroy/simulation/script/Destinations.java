@@ -34,7 +34,7 @@ public final class Destinations {
                 "redelivery-delay", "0"));
         arguments.putAll(settings);
         Runnable rest = () -> create(connection, names.subList(1, names.size()), settings, next);
-        new AdminOperation(connection.engine, false, connection.then(rows -> rest.run(), failure -> {
+        new AdminOperation(connection.engine, connection.then(rows -> rest.run(), failure -> {
                     if (failure.code() == ErrorCode.DESTINATION_CONFLICT) {
                         rest.run();
                     } else {

@@ -12,7 +12,7 @@ import io.corduroy.protocol.InvalidArgumentException;
 import java.util.List;
 import java.util.Map;
 
-/** Sends an administrative request to the server's administration service, or to the partitions if there is no such service. */
+/** Sends an administrative request to the server's administration service. The client itself reads only what that cannot give it. */
 public final class AdminClient {
     private AdminClient() {}
 
@@ -49,7 +49,7 @@ public final class AdminClient {
         if (engine.isConnected() && request.verb() != AdminVerb.NODE_STAT) {
             askService(engine, request, completion);
         } else if (engine.isConnected()) {
-            new AdminOperation(engine, false, completion).execute(request);
+            new AdminOperation(engine, completion).execute(request);
         } else {
             // Only requests to a partition wait for a reconnect.
             int partition = request.verb()
@@ -89,12 +89,13 @@ public final class AdminClient {
                                         failure.code(), "the list is too long; set a limit or a filter"));
                                 return;
                             }
-                            switch (failure.code()) {
-                                // The cluster is at level 1, or a list does not fit into one frame; nothing has
-                                // changed.
-                                case UNSUPPORTED_VERSION, MESSAGE_TOO_LARGE ->
-                                    new AdminOperation(engine, false, completion).execute(request);
-                                default -> completion.onFailed(ofService(Steps.interrupted(request, failure)));
+                            // A list does not fit into one frame, or the node does not run the service yet.
+                            boolean isUnserved = failure.code() == ErrorCode.MESSAGE_TOO_LARGE
+                                    || failure.code() == ErrorCode.UNSUPPORTED_VERSION;
+                            if (isUnserved && request.verb().isReadOnly()) {
+                                new AdminOperation(engine, completion).execute(request);
+                            } else {
+                                completion.onFailed(ofService(Steps.interrupted(request, failure)));
                             }
                         }));
     }

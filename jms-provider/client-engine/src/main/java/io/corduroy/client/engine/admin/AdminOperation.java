@@ -26,7 +26,6 @@ public final class AdminOperation {
     private static final String NAME = AdminArgument.NAME.key();
 
     private final ClientEngine engine;
-    private final boolean onServer;
     private final Completion<List<Map<String, String>>> completion;
 
     private final Steps steps;
@@ -39,14 +38,9 @@ public final class AdminOperation {
         void schedule(long delayMs, Runnable task);
     }
 
-    /**
-     * An operation that has not started.
-     *
-     * @param onServer whether a server at cluster level 2 runs it, which can move across partitions and replace a queue atomically
-     */
-    public AdminOperation(ClientEngine engine, boolean onServer, Completion<List<Map<String, String>>> completion) {
+    /** An operation that has not started. Only a server's own client can carry out changes. */
+    public AdminOperation(ClientEngine engine, Completion<List<Map<String, String>>> completion) {
         this.engine = engine;
-        this.onServer = onServer;
         this.completion = completion;
         this.steps = new Steps(engine, completion);
     }
@@ -85,47 +79,24 @@ public final class AdminOperation {
 
     private void takeSteps(AdminVerb verb, AdminRequest request) {
         DestinationName name = request.destination();
-        DestinationChanges changes = new DestinationChanges(steps, request, onServer, timer);
         switch (verb) {
-            case QUEUE_CREATE, TOPIC_CREATE -> changes.create(name);
+            case QUEUE_CREATE, TOPIC_CREATE -> new DestinationChanges(steps, request, timer).create(name);
             case QUEUE_STAT, TOPIC_STAT -> steps.stat(name, found -> steps.finish(ShareRows.merge(found.rows())));
-            case QUEUE_ALTER, TOPIC_ALTER, QUEUE_PAUSE, QUEUE_RESUME ->
-                exclusively(request, AtomicChanges::alter, () -> steps.stat(name, changes::alter));
-            case QUEUE_DELETE ->
-                exclusively(
-                        request,
-                        AtomicChanges::delete,
-                        () -> RoutingSteps.deleteQueue(
-                                steps,
-                                request,
-                                own -> own.stat(name, new DestinationChanges(own, request, onServer, timer)::delete)));
-            case TOPIC_DELETE -> exclusively(request, AtomicChanges::delete, () -> steps.stat(name, changes::delete));
-            case SUBSCRIPTION_CREATE ->
-                exclusively(
-                        request,
-                        AtomicChanges::createSubscription,
-                        () -> RoutingSteps.openIfWildcard(
-                                steps,
-                                name,
-                                () -> steps.statHome(name, new SubscriptionShares(steps, request)::create)));
-            case SUBSCRIPTION_DELETE ->
-                exclusively(
-                        request,
-                        AtomicChanges::deleteSubscription,
-                        () -> steps.statHome(name, new SubscriptionShares(steps, request)::statOrDelete));
+            case QUEUE_ALTER, TOPIC_ALTER, QUEUE_PAUSE, QUEUE_RESUME -> exclusively(request, AtomicChanges::alter);
+            case QUEUE_DELETE, TOPIC_DELETE -> exclusively(request, AtomicChanges::delete);
+            case SUBSCRIPTION_CREATE -> exclusively(request, AtomicChanges::createSubscription);
+            case SUBSCRIPTION_DELETE -> exclusively(request, AtomicChanges::deleteSubscription);
             case SUBSCRIPTION_STAT ->
-                steps.locateSubscription(name, request, new SubscriptionShares(steps, request)::statOrDelete);
+                steps.locateSubscription(name, request, new SubscriptionShares(steps, request)::stat);
             case TOPIC_BIND, TOPIC_UNBIND ->
-                RoutingSteps.changeBinding(
-                        steps, request, step -> new AdminOperation(engine, onServer, step).withTimer(timer));
+                RoutingSteps.changeBinding(steps, request, step -> new AdminOperation(engine, step).withTimer(timer));
             case TOPIC_LAYOUT -> readLayouts(request);
             case MESSAGE_PURGE, MESSAGE_DELIVER -> steps.stat(name, queue -> remove(request, name, queue.shares()));
             case MESSAGE_MOVE -> moveBetween(request, name.name(), request.required(AdminArgument.TO));
             case QUEUE_REWIND, SUBSCRIPTION_REWIND, QUEUE_FORK -> replay(request, name);
             case STREAM_TRIM -> steps.statHome(name, stream -> trim(request, stream));
             case MESSAGE_TRACE -> steps.askAll(verb, request.arguments(), rows -> steps.finish(TraceRows.merge(rows)));
-            case MESSAGE_RETRY ->
-                new Retry(request, step -> new AdminOperation(engine, onServer, step), completion).start();
+            case MESSAGE_RETRY -> new Retry(request, step -> new AdminOperation(engine, step), completion).start();
             case CONNECTION_CLOSE -> executeOnConnections(request, List.of());
             default -> throw new IllegalStateException(verb + " declares steps, but has none");
         }
@@ -153,40 +124,23 @@ public final class AdminOperation {
 
     /** Carries out an alteration that unsets settings, provided that none of them was set by a command. */
     public void followRules(AdminRequest alteration) {
-        exclusively(
-                alteration,
-                AtomicChanges::followRules,
-                () -> completion.onFailed(Failure.invalid("the cluster level is too low to apply rules")));
+        exclusively(alteration, AtomicChanges::followRules);
     }
 
     /** A change of a destination or its subscriptions, which waits for earlier ones. */
-    private void exclusively(
-            AdminRequest request, BiConsumer<AtomicChanges, DestinationName> atomic, Runnable unrecorded) {
+    private void exclusively(AdminRequest request, BiConsumer<AtomicChanges, DestinationName> change) {
         DestinationName name = request.destination();
-        Runnable refuse = () -> completion.onFailed(
-                Failure.invalid(
-                        "a deletion by idle time requires cluster level 3; upgrade all nodes, then run \"corduroy cluster upgrade\""));
         atomically(
-                name,
-                Attempt.Lock.CHANGE,
-                attempt -> atomic.accept(new AtomicChanges(attempt, request, timer), name),
-                request.text(AdminArgument.IF_IDLE).isPresent() ? refuse : unrecorded);
+                name, Attempt.Lock.CHANGE, attempt -> change.accept(new AtomicChanges(attempt, request, timer), name));
     }
 
-    /** Only a server can have an operation recorded, and only from cluster level 3. */
-    private void atomically(DestinationName name, Attempt.Lock lock, Consumer<Attempt> work, Runnable unrecorded) {
-        if (onServer) {
-            new Attempt.Order(steps, name, lock, work, unrecorded).start();
-        } else {
-            unrecorded.run();
-        }
+    private void atomically(DestinationName name, Attempt.Lock lock, Consumer<Attempt> work) {
+        new Attempt.Order(steps, name, lock, work).start();
     }
 
     private void replay(AdminRequest request, DestinationName name) {
-        Runnable unrecorded = () -> steps.locateSubscription(
-                name, request, new ReplayOperation(engine, onServer, request, completion)::start);
         if (request.flag(AdminArgument.DRY_RUN) || request.flag(AdminArgument.CHECK)) {
-            unrecorded.run();
+            steps.locateSubscription(name, request, new ReplayOperation(engine, request, completion)::start);
             return;
         }
         // Prepared steps do not exclude each other, so forks to one name take turns at the home of that name.
@@ -199,12 +153,8 @@ public final class AdminOperation {
                                 name,
                                 request,
                                 source -> new ReplayOperation(
-                                                engine,
-                                                onServer,
-                                                request,
-                                                attempt.steps().completion())
-                                        .start(source, attempt)),
-                unrecorded);
+                                                engine, request, attempt.steps().completion())
+                                        .start(source, attempt)));
     }
 
     /** Deletes a durable subscription on all shares, if its first share is on the partition that asks. */
@@ -352,8 +302,8 @@ public final class AdminOperation {
             steps.refuse(ErrorCode.INVALID_ARGUMENT, from.name(), "is both source and target");
             return;
         }
-        boolean canForward = onServer
-                && !to.rows().get(0).getOrDefault(AdminColumn.KIND.key(), "").startsWith("temporary");
+        boolean canForward =
+                !to.rows().get(0).getOrDefault(AdminColumn.KIND.key(), "").startsWith("temporary");
         IntPredicate reaches =
                 partition -> canForward || to.layout().partitions().contains(partition);
         for (Map<String, String> share : from.rows()) {
@@ -364,7 +314,7 @@ public final class AdminOperation {
                         to.name(),
                         "is on partitions " + to.layout().partitions() + ", but there are messages on partition "
                                 + partition
-                                + ": below cluster level 2, and to a temporary queue, they are moved within a partition only");
+                                + ": to a temporary queue, they are moved within a partition only");
                 return;
             }
         }
@@ -372,10 +322,11 @@ public final class AdminOperation {
                 .filter(each -> reaches.test(each.partition()))
                 .toList();
         // The steps of an atomic operation run side by side, and each would take the same room. So would another move.
-        Consumer<Steps> inTurn = outcome -> removeInTurn(outcome.removing(request), request, sources, List.of());
         Runnable move = to.isLimited()
                 ? () -> atomically(
-                        to.name(), Attempt.Lock.ROOM, turn -> inTurn.accept(turn.once()), () -> inTurn.accept(steps))
+                        to.name(),
+                        Attempt.Lock.ROOM,
+                        turn -> removeInTurn(turn.once().removing(request), request, sources, List.of()))
                 : () -> remove(request, from.name(), sources);
         if (to.others().isEmpty()) {
             move.run();
@@ -385,22 +336,18 @@ public final class AdminOperation {
     }
 
     private void remove(AdminRequest request, DestinationName queue, List<Recipient> shares) {
-        Runnable unrecorded = () -> removeInTurn(steps.removing(request), request, shares, List.of());
         // A recorded step cannot fix a limited number of delayed messages, because they have no sequences.
         // Named messages need no record: a repetition takes no others.
         if (shares.size() < 2
                 || request.text(AdminArgument.MESSAGES).isPresent()
                 || request.verb() == AdminVerb.MESSAGE_DELIVER
                 || request.flag(AdminArgument.DELAYED_ONLY)) {
-            unrecorded.run();
+            removeInTurn(steps.removing(request), request, shares, List.of());
             return;
         }
         long limit = request.count(AdminArgument.LIMIT).orElse(Long.MAX_VALUE);
         atomically(
-                queue,
-                Attempt.Lock.NONE,
-                attempt -> new AtomicChanges(attempt, request, timer).remove(shares, limit),
-                unrecorded);
+                queue, Attempt.Lock.NONE, attempt -> new AtomicChanges(attempt, request, timer).remove(shares, limit));
     }
 
     /** Takes messages from one share after the other, up to the limit. */

@@ -24,7 +24,7 @@ record AtomicChanges(Attempt attempt, AdminRequest request, AdminOperation.Timer
     private static final String PARTITIONS = DestinationSetting.PARTITIONS.key();
 
     private DestinationChanges direct(Steps steps) {
-        return new DestinationChanges(steps, request, true, timer);
+        return new DestinationChanges(steps, request, timer);
     }
 
     /**

@@ -61,9 +61,8 @@ final class Attempt {
      * The operation to attempt.
      *
      * @param steps gets the outcome
-     * @param unrecorded does the work if the home is below cluster level 3
      */
-    record Order(Steps steps, DestinationName subject, Lock lock, Consumer<Attempt> work, Runnable unrecorded) {
+    record Order(Steps steps, DestinationName subject, Lock lock, Consumer<Attempt> work) {
         void start() {
             new Attempt(this, 1).begin();
         }
@@ -101,11 +100,7 @@ final class Attempt {
                             order.work().accept(this);
                         },
                         failure -> {
-                            // An older release does not know the verb.
-                            if (failure.code() == ErrorCode.UNSUPPORTED_VERSION
-                                    || failure.code() == ErrorCode.INVALID_ARGUMENT) {
-                                order.unrecorded().run();
-                            } else if (failure.code() == ErrorCode.IN_USE && order.lock() == Lock.ROOM) {
+                            if (failure.code() == ErrorCode.IN_USE && order.lock() == Lock.ROOM) {
                                 begin();
                             } else {
                                 repeatOrFail(failure);

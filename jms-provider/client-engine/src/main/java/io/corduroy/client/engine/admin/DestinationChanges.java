@@ -15,30 +15,16 @@ import java.util.Map;
 import java.util.function.ObjIntConsumer;
 
 /**
- * Creates, alters and deletes a destination with all its shares. It exists as long as its home has it: that entry is created
- * first and deleted last, so an interrupted change can be repeated. From cluster level 3, {@link AtomicChanges} takes over
- * the changes that need more than one record.
- *
- * @param onServer whether a server at cluster level 2 runs the change
+ * The changes of a destination that need no decision, and the preparations for those of {@link AtomicChanges}. A destination exists
+ * as long as its home has it, and its other shares are created on demand.
  */
-record DestinationChanges(Steps steps, AdminRequest request, boolean onServer, AdminOperation.Timer timer) {
+record DestinationChanges(Steps steps, AdminRequest request, AdminOperation.Timer timer) {
 
     private static final String PARTITIONS = DestinationSetting.PARTITIONS.key();
     private static final String LAYOUT = DestinationSetting.LAYOUT.key();
-    private static final String UPGRADE =
-            "requires cluster level 2; upgrade all nodes, then run \"corduroy cluster upgrade\"";
 
     void create(DestinationName name) {
-        int count = requestedCount(1);
-        int logs = steps.engine().hashModulus();
-        if (!onServer && name.kind().isQueue() && count > logs) {
-            steps.refuse(
-                    ErrorCode.INVALID_ARGUMENT,
-                    name,
-                    "cannot have " + count + " partitions: more than " + logs + " " + UPGRADE);
-        } else {
-            writeHome(name, count, new LinkedHashMap<>(request.arguments()));
-        }
+        writeHome(name, requestedCount(1), new LinkedHashMap<>(request.arguments()));
     }
 
     private int requestedCount(int otherwise) {
@@ -60,7 +46,7 @@ record DestinationChanges(Steps steps, AdminRequest request, boolean onServer, A
                 request.verb(),
                 arguments,
                 rows -> change.openShares(name, () -> steps.finish(rows)));
-        if (onServer && requestedLayout().equals(ShareLayout.EVEN)) {
+        if (requestedLayout().equals(ShareLayout.EVEN)) {
             EvenPlacement.extend(steps, List.of(), count, layout -> {
                 arguments.put(LAYOUT, layout);
                 write.run();
@@ -93,24 +79,13 @@ record DestinationChanges(Steps steps, AdminRequest request, boolean onServer, A
                 .start(stream, requestedLayout());
     }
 
+    /** Alters a destination that has one share, or gives one that is no stream another layout. */
     void alter(DestinationInfo destination) {
         if (keepsLayout(destination)) {
-            alterShares(destination);
-        } else if (!onServer) {
-            steps.refuse(
-                    ErrorCode.INVALID_ARGUMENT,
-                    destination.name(),
-                    "keeps its partitions: changing them without losing concurrent sends " + UPGRADE
-                            + ", or stop its clients, delete it and create it again");
-        } else if (widens(destination)) {
-            DestinationChanges rest = new DestinationChanges(steps.changing(), request, onServer, timer);
-            prepareWidening(
+            withAllShares(
                     destination,
-                    (stream, count) -> rest.steps.ask(
-                            stream.home(),
-                            request.verb(),
-                            Map.of(AdminArgument.NAME.key(), stream.name().name(), PARTITIONS, String.valueOf(count)),
-                            raised -> rest.steps.stat(stream.name(), rest::alterShares)));
+                    () -> steps.changing()
+                            .ask(destination.home(), request.verb(), otherSettings(), rows -> steps.finish(List.of())));
         } else {
             repartition(destination, requestedCount(presentCount(destination)));
         }
@@ -128,18 +103,6 @@ record DestinationChanges(Steps steps, AdminRequest request, boolean onServer, A
         changes.remove(PARTITIONS);
         changes.remove(LAYOUT);
         return changes;
-    }
-
-    private void alterShares(DestinationInfo destination) {
-        Map<String, String> changes = otherSettings();
-        Steps change = steps.changing();
-        withAllShares(
-                destination,
-                () -> change.ask(
-                        destination.home(),
-                        request.verb(),
-                        changes,
-                        rows -> change.askEach(destination.others(), request.verb(), changes, steps::finish)));
     }
 
     /** Missing shares are created before an alteration, or one could later be created with the former settings. */
@@ -164,7 +127,7 @@ record DestinationChanges(Steps steps, AdminRequest request, boolean onServer, A
         } else if (retained > 0) {
             steps.refuse(ErrorCode.IN_USE, queue.name(), "has " + retained + " retained messages, which would be lost");
         } else {
-            announce(queue, () -> deleteOthers(queue, false, () -> writeHome(queue.name(), count, arguments)));
+            announce(queue, () -> deleteOthers(queue, () -> writeHome(queue.name(), count, arguments)));
         }
     }
 
@@ -186,25 +149,13 @@ record DestinationChanges(Steps steps, AdminRequest request, boolean onServer, A
                         home -> steps.askEach(queue.others(), request.verb(), unchanged, rows -> then.run())));
     }
 
-    /** If a client creates a share again meanwhile, the home refuses an unforced deletion; a forced one deletes the share again. */
+    /** Deletes a destination that has one share. */
     void delete(DestinationInfo destination) {
-        boolean force = request.flag(AdminArgument.FORCE);
         // Deleting an empty share changes nothing: it is created again on demand.
-        boolean empty = !force && destination.name().kind().isQueue() && destination.count(AdminColumn.RETAINED) == 0;
-        new DestinationChanges(empty ? steps : steps.changing(), request, onServer, timer).delete(destination, force);
-    }
-
-    private void delete(DestinationInfo destination, boolean force) {
-        deleteOthers(
-                destination,
-                force,
-                () -> steps.ask(destination.home(), request.verb(), request.arguments(), rows -> {
-                    if (force) {
-                        deleteOthers(destination, true, () -> steps.finish(rows));
-                    } else {
-                        steps.finish(rows);
-                    }
-                }));
+        boolean empty = !request.flag(AdminArgument.FORCE)
+                && destination.name().kind().isQueue()
+                && destination.count(AdminColumn.RETAINED) == 0;
+        (empty ? steps : steps.changing()).ask(destination.home(), request.verb(), request.arguments(), steps::finish);
     }
 
     /** Refuses the request if the destination's statistics show that it is in use; returns whether they do. */
@@ -226,18 +177,14 @@ record DestinationChanges(Steps steps, AdminRequest request, boolean onServer, A
         return used;
     }
 
-    private void deleteOthers(DestinationInfo destination, boolean force, Runnable then) {
-        if (!destination.others().isEmpty() && !force && refusesAsUsed(destination)) {
+    private void deleteOthers(DestinationInfo destination, Runnable then) {
+        if (!destination.others().isEmpty() && refusesAsUsed(destination)) {
             return;
         }
         steps.askEach(
                 destination.others(),
                 destination.name().kind().isQueue() ? AdminVerb.QUEUE_DELETE : AdminVerb.TOPIC_DELETE,
-                Map.of(
-                        AdminArgument.NAME.key(),
-                        destination.name().name(),
-                        AdminArgument.FORCE.key(),
-                        String.valueOf(force)),
+                Steps.named(destination.name()),
                 deleted -> then.run());
     }
 }

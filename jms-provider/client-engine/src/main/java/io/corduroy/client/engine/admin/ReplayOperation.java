@@ -23,7 +23,6 @@ import java.util.stream.Stream;
 /** Rewinds or forks every share of a destination. All shares are checked first. Within an {@link Attempt} it is atomic. */
 final class ReplayOperation {
     private final ClientEngine engine;
-    private final boolean onServer;
     private final AdminRequest request;
     private final Completion<List<Map<String, String>>> completion;
     private final boolean forks;
@@ -43,27 +42,19 @@ final class ReplayOperation {
         }
     }
 
-    ReplayOperation(
-            ClientEngine engine,
-            boolean onServer,
-            AdminRequest request,
-            Completion<List<Map<String, String>>> completion) {
+    ReplayOperation(ClientEngine engine, AdminRequest request, Completion<List<Map<String, String>>> completion) {
         this.engine = engine;
-        this.onServer = onServer;
         this.request = request;
         this.completion = completion;
         forks = request.verb() == AdminVerb.QUEUE_FORK;
         pointKey = (forks ? AdminArgument.FORK_FROM : AdminArgument.REWIND_TO).key();
     }
 
-    /** Carries out the request share by share; also one that changes nothing. */
+    /** Carries out a request that changes nothing, or the rewind of a single share. */
     void start(DestinationInfo source) {
         check(source, () -> {
             if (request.flag(AdminArgument.CHECK)) {
                 respond();
-            } else if (forks && !request.flag(AdminArgument.DRY_RUN)) {
-                new AdminOperation(engine, onServer, completion.after(created -> askAll(false, this::respond)))
-                        .execute(new AdminRequest(AdminVerb.QUEUE_CREATE, targetOf(source)));
             } else if (forks) {
                 requireNoTarget(() -> askAll(false, this::respond));
             } else {
@@ -75,7 +66,7 @@ final class ReplayOperation {
     /** Carries out the request on all shares or on none. */
     void start(DestinationInfo source, Attempt attempt) {
         if (!forks && source.others().isEmpty()) {
-            new ReplayOperation(engine, onServer, request, attempt.once().completion()).start(source);
+            new ReplayOperation(engine, request, attempt.once().completion()).start(source);
             return;
         }
         check(source, () -> {
@@ -164,7 +155,7 @@ final class ReplayOperation {
         settings.remove(DestinationSetting.LAYOUT.key());
         settings.put(AdminArgument.NAME.key(), target);
         settings.put(DestinationSetting.PARTITIONS.key(), Integer.toString(layout.size()));
-        // Clients of protocol version 1 can use the fork only if it needs no recorded layout.
+        // The fork must lie on its source's partitions.
         if (layout.isExplicit() || engine.partitionOfName(target) != source.homePartition()) {
             settings.put(
                     DestinationSetting.LAYOUT.key(), new ShareLayout(layout.partitions(), layout.size(), "").text());

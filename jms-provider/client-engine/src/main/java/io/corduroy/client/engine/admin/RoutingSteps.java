@@ -7,14 +7,12 @@ import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSetting;
-import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.routing.Binding;
 import io.corduroy.protocol.routing.TopicPattern;
 import io.corduroy.protocol.routing.VirtualQueue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -29,25 +27,6 @@ final class RoutingSteps {
             steps.openShares(topic, then);
         } else {
             then.run();
-        }
-    }
-
-    /**
-     * Deletes a queue and its binding, which would create the queue again. The binding goes first only if the deletion is
-     * forced: otherwise the queue may turn out to be in use.
-     */
-    static void deleteQueue(Steps steps, AdminRequest request, Consumer<Steps> delete) {
-        Optional<VirtualQueue> virtual = VirtualQueue.of(request.required(AdminArgument.NAME));
-        if (virtual.isEmpty()) {
-            delete.accept(steps);
-        } else if (request.flag(AdminArgument.FORCE)) {
-            unbind(steps, virtual.get(), () -> delete.accept(steps));
-        } else {
-            delete.accept(new Steps(
-                    steps.engine(),
-                    Completion.of(
-                            rows -> unbind(steps, virtual.get(), () -> steps.finish(rows)),
-                            steps.completion()::onFailed)));
         }
     }
 
@@ -116,15 +95,5 @@ final class RoutingSteps {
                     .forEach(topic -> found.add(new Binding(topic, name).arguments()));
             then.accept(found);
         });
-    }
-
-    private static void unbind(Steps steps, VirtualQueue virtual, Runnable then) {
-        steps.engine().unsubscribe(virtual.binding(), Completion.of(done -> then.run(), failure -> {
-            if (failure.code() == ErrorCode.SUBSCRIPTION_UNKNOWN) {
-                then.run();
-            } else {
-                steps.completion().onFailed(failure);
-            }
-        }));
     }
 }

@@ -109,7 +109,7 @@ final class ShareRows {
                     .toList();
             if (column == AdminColumn.PAUSED) {
                 whole.put(key, String.valueOf(texts.contains("true")));
-            } else if (column == AdminColumn.IDLE_MS) { // a leader of an older release does not know it
+            } else if (column == AdminColumn.IDLE_MS) { // a share that was created below level 5 has none
                 whole.put(
                         key,
                         texts.size() < shares.size()

@@ -185,7 +185,7 @@ record Steps(ClientEngine engine, Completion<List<Map<String, String>>> completi
                         rows)));
     }
 
-    /** As {@link #statHome}, with the home as the only share if a client of protocol version 1 has the request's subscription there. */
+    /** As {@link #statHome}, with the home as the only share if release 1 has left the request's subscription there. */
     void locateSubscription(DestinationName name, AdminRequest request, Consumer<DestinationInfo> then) {
         statHome(name, topic -> {
             if (name.kind().isQueue()

@@ -6,27 +6,20 @@ import io.corduroy.protocol.ErrorCode;
 import java.util.List;
 import java.util.Set;
 
-/** Creates, reads and deletes a durable subscription on all shares of its topic. An interrupted change can be repeated. */
+/** Reads a durable subscription on all shares of its topic, and creates one on a topic that has one share. */
 record SubscriptionShares(Steps steps, AdminRequest request) {
 
     private static final Set<ErrorCode> MISSING = Set.of(ErrorCode.DESTINATION_UNKNOWN, ErrorCode.SUBSCRIPTION_UNKNOWN);
 
     void create(DestinationInfo topic) {
-        Runnable create = () -> steps.changing()
-                .askEach(topic.shares(), request.verb(), request.arguments(), Set.of(), existing -> {
-                    if (existing.size() == topic.layout().size()) {
-                        refuseAsExisting(topic);
-                    } else {
-                        steps.statHome(
-                                topic.name(),
-                                now -> createOnAdded(now, topic.layout().size()));
-                    }
-                });
-        if (topic.others().isEmpty()) {
-            create.run();
-        } else {
-            steps.openShares(topic.name(), create);
-        }
+        steps.changing().askEach(topic.shares(), request.verb(), request.arguments(), Set.of(), existing -> {
+            if (existing.size() == topic.layout().size()) {
+                refuseAsExisting(topic);
+            } else {
+                steps.statHome(
+                        topic.name(), now -> createOnAdded(now, topic.layout().size()));
+            }
+        });
     }
 
     void refuseAsExisting(DestinationInfo topic) {
@@ -50,15 +43,14 @@ record SubscriptionShares(Steps steps, AdminRequest request) {
     }
 
     /** Asks share 0 last; only its failure means that the subscription is unknown. */
-    void statOrDelete(DestinationInfo topic) {
+    void stat(DestinationInfo topic) {
         List<Recipient> shares = topic.shares();
-        Steps change = steps.changing();
-        change.askEach(
+        steps.askEach(
                 shares.subList(1, shares.size()),
                 request.verb(),
                 request.arguments(),
                 MISSING,
-                rows -> change.ask(shares.get(0), request.verb(), request.arguments(), first -> {
+                rows -> steps.ask(shares.get(0), request.verb(), request.arguments(), first -> {
                     rows.addAll(0, first);
                     steps.finish(ShareRows.merge(rows));
                 }));

@@ -83,8 +83,7 @@ record Unsubscription(Steps steps, AdminRequest request, int asker, String ticke
     }
 
     private void order(Steps outcome, boolean exclusive, Consumer<Attempt> work) {
-        new Attempt.Order(outcome, topic(), Attempt.Lock.changeIf(exclusive), work, () -> refuseAsStray(outcome))
-                .start();
+        new Attempt.Order(outcome, topic(), Attempt.Lock.changeIf(exclusive), work).start();
     }
 
     /** The asker then deletes only its own shares. */

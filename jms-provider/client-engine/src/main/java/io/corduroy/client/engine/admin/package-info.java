@@ -1,4 +1,4 @@
-/** Internal: administrative work that spans partitions, driven through a client engine. Servers run it; a client runs it only against a cluster below level 2. */
+/** Internal: administrative work that spans partitions, driven through a client engine. Servers run it; a client runs it only to read. */
 @NullMarked
 package io.corduroy.client.engine.admin;
 
