@@ -4,8 +4,6 @@ import jakarta.resource.spi.ActivationSpec;
 import jakarta.resource.spi.InvalidPropertyException;
 import jakarta.resource.spi.endpoint.MessageEndpointFactory;
 import jakarta.resource.spi.work.WorkManager;
-import java.util.Timer;
-import org.jspecify.annotations.Nullable;
 
 /** Internal: what the resource adapter needs from its activation specs. */
 public interface EndpointSpec extends ActivationSpec {
@@ -19,18 +17,7 @@ public interface EndpointSpec extends ActivationSpec {
     }
 
     /** Creates the delivery to one message-driven bean, without starting it. */
-    default Endpoint createEndpoint(BrokerAccess defaults, MessageEndpointFactory endpoints, WorkManager threads) {
-        return createEndpoint(defaults, endpoints, threads, null);
-    }
-
-    /**
-     * The same with a timer.
-     *
-     * @deprecated the timer is not used
-     */
-    @Deprecated
-    Endpoint createEndpoint(
-            BrokerAccess defaults, MessageEndpointFactory endpoints, WorkManager threads, @Nullable Timer timer);
+    Endpoint createEndpoint(BrokerAccess defaults, MessageEndpointFactory endpoints, WorkManager threads);
 
     /** The delivery to one message-driven bean. */
     interface Endpoint {

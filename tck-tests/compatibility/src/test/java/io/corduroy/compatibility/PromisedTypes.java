@@ -19,6 +19,17 @@ final class PromisedTypes {
             "client.jndi.CorduroyInitialContextFactory",
             "junit.CorduroyExtension",
             "protocol.AdminVerb",
+            "ra.AdministeredObject",
+            "ra.AdministeredQueue",
+            "ra.AdministeredTopic",
+            "ra.BrokerProperties",
+            "ra.CorduroyResourceAdapter",
+            "ra.inbound.CorduroyActivationSpec",
+            "ra.inbound.PeerProperties",
+            "ra.outbound.CorduroyManagedConnectionFactory",
+            "ra.outbound.PooledConnectionFactory",
+            "ra.outbound.QueueManagedConnectionFactory",
+            "ra.outbound.TopicManagedConnectionFactory",
             "server.ControlledBroker",
             "server.EmbeddedBroker",
             "server.login.LdapLoginModule",
@@ -31,7 +42,12 @@ final class PromisedTypes {
 
     /** Takes a binary name, such as {@code a.Outer$Inner}. */
     static boolean contains(String type) {
-        return type.startsWith(ROOT + "ra.") || NAMED.contains(type.split("\\$", 2)[0].substring(ROOT.length()));
+        return NAMED.contains(type.split("\\$", 2)[0].substring(ROOT.length()));
+    }
+
+    /** Whether a type is ours, and not for applications. They cannot call a method that takes one. */
+    static boolean isInternal(String type) {
+        return type.startsWith(ROOT) && !contains(type);
     }
 
     static Set<String> named() {

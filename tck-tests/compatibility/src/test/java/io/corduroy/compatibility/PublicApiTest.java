@@ -52,6 +52,9 @@ final class PublicApiTest {
                         .getAccessModifier()
                         .getOldModifier()
                         .equals(Optional.of(AccessModifier.PACKAGE_PROTECTED))));
+        classes.forEach(each -> each.getMethods()
+                .removeIf(method ->
+                        method.getParameters().stream().anyMatch(taken -> PromisedTypes.isInternal(taken.getType()))));
         List<JApiClass> reachable = reachableOf(classes);
         assertThat(reachable).extracting(JApiClass::getFullyQualifiedName).containsAll(PromisedTypes.named());
         List<JApiClass> broken = reachable.stream()

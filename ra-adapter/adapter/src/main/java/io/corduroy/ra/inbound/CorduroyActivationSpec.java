@@ -15,7 +15,6 @@ import java.beans.IntrospectionException;
 import java.beans.PropertyDescriptor;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Timer;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -106,9 +105,7 @@ public final class CorduroyActivationSpec extends PeerProperties implements Acti
     }
 
     @Override
-    @SuppressWarnings("deprecation") // the form without a timer calls this one
-    public Endpoint createEndpoint(
-            BrokerAccess defaults, MessageEndpointFactory endpoints, WorkManager threads, @Nullable Timer timer) {
+    public Endpoint createEndpoint(BrokerAccess defaults, MessageEndpointFactory endpoints, WorkManager threads) {
         return new EndpointActivation(this, defaults, endpoints, threads);
     }
 

@@ -11,7 +11,6 @@ import jakarta.resource.ResourceException;
 import jakarta.resource.spi.endpoint.MessageEndpointFactory;
 import jakarta.resource.spi.work.WorkException;
 import jakarta.resource.spi.work.WorkManager;
-import java.util.Timer;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
@@ -76,22 +75,6 @@ public final class EndpointActivation implements MessageDrivenBeanMXBean, Endpoi
         this.connector = new EndpointConnector(bean, access);
         this.endpoints = endpoints;
         this.threads = new ServerThreads(threads);
-    }
-
-    /**
-     * The same with a timer.
-     *
-     * @deprecated the timer is not used
-     */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester") // the annotation is no dependency of the adapter
-    public EndpointActivation(
-            CorduroyActivationSpec spec,
-            BrokerAccess defaults,
-            MessageEndpointFactory endpoints,
-            WorkManager threads,
-            Timer timer) {
-        this(spec, defaults, endpoints, threads);
     }
 
     // Connecting
