@@ -16,7 +16,7 @@ import java.util.OptionalLong;
 public record AdminRequest(AdminVerb verb, Map<String, String> arguments) {
 
     /**
-     * An extra argument of a deletion that a client sends to a partition, since protocol version 4: the name means a
+     * An extra argument of a deletion that a client sends to a partition: the name means a
      * temporary destination of that client, and nothing else.
      */
     public static final String OWN_TEMPORARY = "own-temporary";

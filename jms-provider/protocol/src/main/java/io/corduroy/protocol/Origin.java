@@ -8,7 +8,7 @@ import java.util.Optional;
  * @param destination in the form of {@link #textOf}; empty if that destination has been deleted
  * @param reason {@code DELIVERIES_USED_UP}, {@code EXPIRED} or {@code COMMAND}; later versions may add others. Empty if
  *     the message was not moved
- * @param identity the JMSMessageID of a message that was forwarded from another partition, from protocol version 2, or
+ * @param identity the JMSMessageID of a message that was forwarded from another partition, or
  *     that is a {@linkplain #copyOf copy}
  */
 public record Origin(String destination, String reason, Optional<MessageIdentity> identity) {

@@ -13,7 +13,7 @@ import java.util.zip.CRC32C;
  * The log partition of each share of a destination. Users see a share as a partition of their queue or stream.
  *
  * <p>An <em>explicit</em> layout is recorded in the {@code layout} setting as {@code 3,4,3@ID}. Without one, the shares follow
- * the home as {@link Spread} computes it, which is the only layout that protocol version 1 can address.
+ * the home as {@link Spread} computes it.
  *
  * @param partitions the log partition by share number; one may hold several shares
  * @param writable how many shares producers use; fewer than all while a stream is being widened
@@ -40,7 +40,7 @@ public record ShareLayout(List<Integer> partitions, int writable, String id) {
     public static final String SHARE_ARGUMENT = "share";
 
     /**
-     * The maximum number of shares of a stream. Queues, and all destinations before protocol version and cluster level 3,
+     * The maximum number of shares of a stream. Queues
      * have at most {@link Spread#MOST}.
      */
     public static final int MAX_SHARES = 256;

@@ -26,19 +26,13 @@
  *  Send                    persistent, priority and repeated share a byte: priority * 2 + (1 if persistent) + (32 if repeated)
  *  Welcome                 ends before the user if there is none
  *  Deliver                 the delivery time is written as its zigzag distance from the timestamp
- *
- *  From version 2:
  *  Send                    + 64 in that byte if forwarded: an origin precedes the message
  *  origin                  (1 if moved) + (2 if forwarded), [logId:8 producer sequence], [destination reason]
  *  Welcome                 may end with the time
- *
- *  From version 3:
  *  Append                  a transactional batch has -2 - producerId in place of the producer ID
  *  Read, FindOffset        end with true if they are uncommitted
  *  SendRun                 a Send whose message has a length; then for each further send, to the end of the frame:
  *                          the zigzag distance from that timestamp, a length and the message
- *
- *  From version 5:
  *  Deliver                 + 2048 in the lane field if the count is presumed
  * </pre>
  *

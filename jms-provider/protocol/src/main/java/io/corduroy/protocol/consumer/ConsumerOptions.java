@@ -14,8 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Reads and writes the options in {@link OpenConsumer#redelivery}. Protocol version 1 has only redelivery settings in
- * that map; later options are further keys of it. Immutable.
+ * Reads and writes the options in {@link OpenConsumer#redelivery}. That map has the redelivery settings and further keys. Immutable.
  */
 public record ConsumerOptions(Map<String, String> map) {
     /** No option. */
@@ -33,7 +32,7 @@ public record ConsumerOptions(Map<String, String> map) {
     private static final String NEWEST_FIRST = "browse.newest-first";
     private static final String SHOWS_HELD = "browse.held";
     private static final String ONLY_MESSAGE = "browse.only";
-    /** Precedes the value of {@link #ONLY_MESSAGE}. An older broker refuses that value, whereas it would ignore a new key. */
+    /** Precedes the value of {@link #ONLY_MESSAGE}. */
     private static final String DELAYED = "delayed:";
 
     private static final String ONLY_PARTITION = "browse.share";
@@ -61,7 +60,7 @@ public record ConsumerOptions(Map<String, String> map) {
         return rest;
     }
 
-    /** Since version 2: where a stream reader or a new durable subscription begins, for {@link StreamStart#parse}. */
+    /** Where a stream reader or a new durable subscription begins, for {@link StreamStart#parse}. */
     public Optional<String> start() {
         return text(StreamStart.OPTION);
     }
@@ -91,7 +90,7 @@ public record ConsumerOptions(Map<String, String> map) {
         return with(START_OFFSETS, offsets.stream().map(String::valueOf).collect(Collectors.joining(",")));
     }
 
-    /** Since version 2: the consumer has never granted credit, so a new leader reserves no messages for it. */
+    /** The consumer has never granted credit, so a new leader reserves no messages for it. */
     public boolean hasNoCreditYet() {
         return map.containsKey(OpenConsumer.NO_CREDIT_YET_OPTION);
     }
@@ -101,7 +100,7 @@ public record ConsumerOptions(Map<String, String> map) {
     }
 
     /**
-     * Since version 3: per lane, a claimed message that the application has rolled back before, so that it must not get
+     * Per lane, a claimed message that the application has rolled back before, so that it must not get
      * a competitor's earlier ones.
      */
     public List<LaneRange> seenClaims() {
@@ -128,7 +127,7 @@ public record ConsumerOptions(Map<String, String> map) {
     }
 
     /**
-     * Since version 3: the consumer was open on an earlier link, so it fails instead of replacing a durable
+     * The consumer was open on an earlier link, so it fails instead of replacing a durable
      * subscription. Claimed messages imply it.
      */
     public boolean reopens() {
@@ -139,7 +138,7 @@ public record ConsumerOptions(Map<String, String> map) {
         return with(REOPENS, "true");
     }
 
-    /** Since version 4: the consumer is a gateway's. It acknowledges through other sessions, and its groups stay with it meanwhile. */
+    /** The consumer is a gateway's. It acknowledges through other sessions, and its groups stay with it meanwhile. */
     public boolean isOfGateway() {
         return map.containsKey(KEEPS_COPIES);
     }
@@ -156,7 +155,7 @@ public record ConsumerOptions(Map<String, String> map) {
         return with(KEEPS_COPIES, String.valueOf(keepsCopies));
     }
 
-    /** Since version 5: the first {@linkplain io.corduroy.protocol.frame.ClientFrame.Credit#byteLimit byte limit}; here 0 allows nothing. */
+    /** The first {@linkplain io.corduroy.protocol.frame.ClientFrame.Credit#byteLimit byte limit}; here 0 allows nothing. */
     public long byteLimit() throws InvalidArgumentException {
         String text = map.get(BYTE_LIMIT);
         if (text != null && !BYTES.matcher(text).matches()) {
@@ -169,7 +168,7 @@ public record ConsumerOptions(Map<String, String> map) {
         return with(BYTE_LIMIT, String.valueOf(bytes));
     }
 
-    /** Since version 5: the leader {@linkplain io.corduroy.protocol.frame.ServerFrame.Drained#neededBytes announces} a message that would exceed the byte limit, instead of sending it. */
+    /** The leader {@linkplain io.corduroy.protocol.frame.ServerFrame.Drained#neededBytes announces} a message that would exceed the byte limit, instead of sending it. */
     public boolean hasStrictByteLimit() {
         return map.containsKey(STRICT_BYTE_LIMIT);
     }
@@ -178,7 +177,7 @@ public record ConsumerOptions(Map<String, String> map) {
         return with(STRICT_BYTE_LIMIT, "true");
     }
 
-    /** Since version 5: a virtual topic's binding is opened to consume from its queue or to create it, and not to send to it. */
+    /** A virtual topic's binding is opened to consume from its queue or to create it, and not to send to it. */
     public boolean bindsForReader() {
         return map.containsKey(FOR_READER);
     }
@@ -196,7 +195,7 @@ public record ConsumerOptions(Map<String, String> map) {
         return with(EXTENDS, "true");
     }
 
-    /** Since version 3: a browser gets the newest message first, whatever its priority. An older broker ignores it. */
+    /** A browser gets the newest message first, whatever its priority. */
     public boolean browsesNewestFirst() {
         return "true".equals(map.get(NEWEST_FIRST));
     }
@@ -205,7 +204,7 @@ public record ConsumerOptions(Map<String, String> map) {
         return with(NEWEST_FIRST, "true");
     }
 
-    /** Since version 5: a browser also gets the messages that consumers hold. An older broker ignores it. */
+    /** A browser also gets the messages that consumers hold. */
     public boolean browsesHeld() {
         return map.containsKey(SHOWS_HELD);
     }
@@ -214,7 +213,7 @@ public record ConsumerOptions(Map<String, String> map) {
         return with(SHOWS_HELD, "true");
     }
 
-    /** Since version 3: the only message that a browser gets. An older broker ignores it. */
+    /** The only message that a browser gets. */
     public Optional<LaneRange> browsedMessage() throws InvalidArgumentException {
         Optional<String> text = text(ONLY_MESSAGE)
                 .filter(value -> !value.equals(DELAYED))
@@ -229,7 +228,7 @@ public record ConsumerOptions(Map<String, String> map) {
         return with(ONLY_MESSAGE, laneAndSequence);
     }
 
-    /** Since version 6: a queue's browser gets only the delayed messages. */
+    /** A queue's browser gets only the delayed messages. */
     public boolean browsesDelayed() {
         return map.getOrDefault(ONLY_MESSAGE, "").startsWith(DELAYED);
     }

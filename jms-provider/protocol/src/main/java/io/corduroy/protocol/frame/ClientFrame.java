@@ -63,13 +63,13 @@ public sealed interface ClientFrame extends Frame {
      * @param clientId JMS client identifier, empty if none
      * @param user empty for anonymous
      * @param password empty if none
-     * @param heartbeatMs the client sends a frame at least this often; 0: no heartbeats. From version 3 it uses the
+     * @param heartbeatMs the client sends a frame at least this often; 0: no heartbeats. It uses the
      *     interval in Welcome if that is shorter
      * @param resumable whether the client may reconnect and resume its sessions. False for clients in the broker's
      *     process, for which the broker does not wait after a restart
      * @param product name and version, for logs
      * @param proof the latest {@link ServerFrame.LoginProof} of this connection, which spares the check of the password; empty
-     *     if there is none. From version 5
+     *     if there is none
      */
     record Hello(
             int minVersion,
@@ -229,12 +229,10 @@ public sealed interface ClientFrame extends Frame {
 
         void onDrain(Drain command);
 
-        /** Only a handler that speaks protocol version 2 receives it. */
         default void onRead(Read command) {
             throw new UnsupportedOperationException("Read");
         }
 
-        /** Only a handler that speaks protocol version 2 receives it. */
         default void onFindOffset(FindOffset command) {
             throw new UnsupportedOperationException("FindOffset");
         }
@@ -276,7 +274,7 @@ public sealed interface ClientFrame extends Frame {
      * after an established attachment {@linkplain ServerFrame.Failed has failed}.
      *
      * @param client the value from the last {@link ServerFrame.Attached}, 0 if there was none
-     * @param early since protocol version 4: opens and closes may be answered before their records are committed, and out of
+     * @param early opens and closes may be answered before their records are committed, and out of
      *     order. If such an attachment is lost, the next one is known under a new number. The responses to closing an idle
      *     session and deleting a temporary destination may linger
      * @param seen since protocol version 9, and only with {@code early}: the last {@link ServerFrame.LogReached}, or {@link
@@ -330,7 +328,7 @@ public sealed interface ClientFrame extends Frame {
      * @param create create it if it is missing and the server allows automatic creation
      * @param settings for a share of a partitioned queue, the settings at its home partition; the share is then created
      *     if it is missing. Otherwise empty
-     * @param patient since protocol version 4: no caller waits, so the creation of a temporary destination may linger
+     * @param patient no caller waits, so the creation of a temporary destination may linger
      */
     record OpenDestination(
             int partition,
@@ -366,7 +364,7 @@ public sealed interface ClientFrame extends Frame {
      * {@link ServerFrame.ProducerOpened}. Idempotent: the same session gets the same number.
      *
      * @param sessionId number of the session within its client instance, from 1
-     * @param previous since protocol version 4: the session's earlier number, which it keeps if its record was lost; else 0
+     * @param previous the session's earlier number, which it keeps if its record was lost; else 0
      */
     record OpenProducer(int partition, long requestId, int sessionId, long previous) implements Command {
         /** Opens a producer for the first time. */
@@ -401,7 +399,7 @@ public sealed interface ClientFrame extends Frame {
      * @param pieces the number of chunks sent before; 0 if the message is not chunked
      * @param message encoded as in {@code io.corduroy.protocol.message}; without the body if chunked
      * @param origin {@link Origin#HERE}, unless a server forwards the message from another partition
-     * @param fireAndForget since protocol version 3: the application cannot be told of a rejection, so the broker stores
+     * @param fireAndForget the application cannot be told of a rejection, so the broker stores
      *     the message beyond a limit if it can, and responds with {@link ServerFrame.NearLimit}
      */
     record Send(
@@ -536,7 +534,7 @@ public sealed interface ClientFrame extends Frame {
 
     /**
      * Consecutive sends of a producer that differ only in their messages and timestamps. The effect and the responses are
-     * those of the single sends. Since protocol version 3.
+     * those of the single sends.
      */
     record SendRun(List<Send> sends) implements Command {
         public static final int MAX_SENDS = 512;
@@ -679,10 +677,10 @@ public sealed interface ClientFrame extends Frame {
     /**
      * Adds to a consumer's credit. Each delivery uses one credit. No response.
      *
-     * <p>Since protocol version 5, adding 0 makes the consumer watch until it adds more or is recalled: it loses its credit when a
+     * <p>Adding 0 makes the consumer watch until it adds more or is recalled: it loses its credit when a
      * drain completes, and while it has none, the leader announces one message with {@link ServerFrame.Drained}.
      *
-     * @param byteLimit since version 5, and 0 for none: the consumer gets a message only while those since its {@link OpenConsumer}
+     * @param byteLimit 0 for none: the consumer gets a message only while those since its {@link OpenConsumer}
      *     have fewer {@linkplain ServerFrame.Deliver#bufferBytes bytes} in all. A frame with a limit does not begin or end a watch
      * @param withdrawn only with a byte limit: credit to take away, as far as it is unused
      */
@@ -701,7 +699,7 @@ public sealed interface ClientFrame extends Frame {
     /**
      * The client has learned that a send is blocked ({@code SEND_BLOCKED}). Until this frame the broker skips the
      * producer's later sends and chunks, and the client sends all of them again afterwards. The response,
-     * {@link ServerFrame.Done}, comes when the blocked send is worth repeating. Since protocol version 3.
+     * {@link ServerFrame.Done}, comes when the blocked send is worth repeating.
      *
      * @param maxWaitMs after this time the producer's sends are accepted beyond the limit, because its session is
      *     closing; 0: never
@@ -716,7 +714,7 @@ public sealed interface ClientFrame extends Frame {
     /**
      * Takes the place of {@link AwaitRoom} for a client that cannot keep the blocked message. The broker accepts the producer's
      * next send beyond the limit, so the client repeats it at once. {@link ServerFrame.Done} comes when the destination has room
-     * again, or at once if an earlier such request still waits for that. Since protocol version 7.
+     * again, or at once if an earlier such request still waits for that.
      */
     record ExceedLimit(int partition, long requestId, long producer) implements Command {
         @Override
@@ -743,7 +741,7 @@ public sealed interface ClientFrame extends Frame {
 
     /**
      * Precedes a subscription to a wildcard topic. The partition moves the matching topics to log partition 1 as far as it
-     * can, and then responds with Done. Since protocol version 3.
+     * can, and then responds with Done.
      */
     record GatherTopics(int partition, long requestId, DestinationName wildcard) implements Command {
         @Override
@@ -754,7 +752,6 @@ public sealed interface ClientFrame extends Frame {
 
     /**
      * Responds to {@link ServerFrame.ForgetRoutes}: every send that begins from now on opens its topic again. No response.
-     * Since protocol version 3.
      */
     record RoutesForgotten(int partition, long round) implements Command {
         @Override
@@ -765,7 +762,7 @@ public sealed interface ClientFrame extends Frame {
 
     /**
      * The application is about to get a redelivered message. If the client is then lost, this message may become a dead letter,
-     * and those that were only prefetched may not. No response. Since protocol version 2.
+     * and those that were only prefetched may not. No response.
      */
     record Processing(int partition, int consumerId, List<LaneRange> ranges) implements Command {
         @Override
@@ -776,7 +773,7 @@ public sealed interface ClientFrame extends Frame {
 
     /**
      * The application has consumed a message, and an {@link Acknowledge} that includes it follows. If that is late or the
-     * link ends first, the broker acknowledges the message itself. No response. Since protocol version 3.
+     * link ends first, the broker acknowledges the message itself. No response.
      */
     record Receipt(int partition, int consumerId, int lane, long sequence) implements Command {
         @Override
@@ -787,7 +784,7 @@ public sealed interface ClientFrame extends Frame {
 
     /**
      * The consumer's connection is stopped. The broker cancels the consumer's credit and sends {@link ServerFrame.Recall},
-     * unless one is outstanding. New credit resumes delivery. Since protocol version 2.
+     * unless one is outstanding. New credit resumes delivery.
      */
     record Suspend(int partition, int consumerId) implements Command {
         @Override
@@ -800,7 +797,7 @@ public sealed interface ClientFrame extends Frame {
      * Requests the messages that are available now. {@link ServerFrame.Drained} follows the last delivery that the
      * credit allows, so that receiveNoWait can be sure that there is none.
      *
-     * @param lentBytes since version 5, and 0 for none: until the response, the consumer may get one message of up to this size beyond a
+     * @param lentBytes 0 for none: until the response, the consumer may get one message of up to this size beyond a
      *     {@linkplain io.corduroy.protocol.consumer.ConsumerOptions#hasStrictByteLimit strict} byte limit. The response then follows that
      *     message, or says that the leader has none to send
      */
@@ -883,11 +880,9 @@ public sealed interface ClientFrame extends Frame {
      *
      * @param seen true if the application received them (recover, rollback, listener exception): the delivery counts,
      *     and at the limit they are dead-lettered. False if they were only prefetched
-     * @param unsolicited unseen deliveries are not the response to a {@link ServerFrame.Recall} on this link; since
-     *     protocol version 2. Seen ones return only because their consumer closed: from version 3 they count without a
+     * @param unsolicited unseen deliveries are not the response to a {@link ServerFrame.Recall} on this link. Seen ones return only because their consumer closed: they count without a
      *     delay or limit
-     * @param dead seen deliveries are treated as if they had reached the delivery limit; since version 4. An older
-     *     server gets a plain release. Unseen deliveries are declined: they are not reserved for this consumer
+     * @param dead seen deliveries are treated as if they had reached the delivery limit. Unseen deliveries are declined: they are not reserved for this consumer
      */
     record Release(
             int partition,
@@ -921,7 +916,7 @@ public sealed interface ClientFrame extends Frame {
         }
 
         /**
-         * Since version 3: a resuming consumer names the messages that it has released before, seen or not, and since when it has
+         * A resuming consumer names the messages that it has released before, seen or not, and since when it has
          * seen no later one. It would still get them in order, whatever it has seen. The session ID is 0.
          */
         public static Release report(int partition, long requestId, int consumerId, List<LaneRange> ranges) {
@@ -1059,7 +1054,7 @@ public sealed interface ClientFrame extends Frame {
      * @param transaction an even number, which denotes work in a branch
      * @param onePhase commit at once: the transaction is the whole branch, and this partition its only participant
      * @param participants all participating partitions, including this one, without duplicates
-     * @param partial another transaction of the branch will be prepared after this one; from version 3
+     * @param partial another transaction of the branch will be prepared after this one
      */
     record PrepareBranch(
             int partition,
@@ -1146,7 +1141,7 @@ public sealed interface ClientFrame extends Frame {
      * SUBSCRIPTION_UNKNOWN tells the client whether the name is free.
      *
      * @param anyKind whether to match both shared and unshared subscriptions; otherwise the other kind is a conflict
-     * @param keptTopic from version 2: the topic for which the name is claimed, whose shares keep the subscription; or
+     * @param keptTopic the topic for which the name is claimed, whose shares keep the subscription; or
      *     empty
      */
     record Unsubscribe(int partition, long requestId, SubscriptionSpec subscription, boolean anyKind, String keptTopic)
@@ -1193,7 +1188,7 @@ public sealed interface ClientFrame extends Frame {
      * @param messages entries of a {@code MessageBatch}
      * @param resumes whether the producer is known to have no earlier batch to send, so that the broker may take up its
      *     sequence here if it does not know the producer; not encoded, so false over a socket
-     * @param transactional from version 3: whether the batch belongs to the producer's open Kafka transaction
+     * @param transactional whether the batch belongs to the producer's open Kafka transaction
      * @param producedBytes the size of the Kafka record batch that the messages come from; not encoded, so 0 over a socket
      * @param kafkaBatch that batch, if the broker may store it instead of the messages; not encoded, so empty over a socket
      * @param summary stands for the messages of that batch, and {@code messages} is then empty; not encoded either
@@ -1329,7 +1324,7 @@ public sealed interface ClientFrame extends Frame {
     }
 
     /**
-     * A request about a Kafka transaction. The response is {@link ServerFrame.TransactionReply}. Since protocol version 3.
+     * A request about a Kafka transaction. The response is {@link ServerFrame.TransactionReply}.
      *
      * @param request an encoded {@code TransactionRequest}
      */
@@ -1342,7 +1337,6 @@ public sealed interface ClientFrame extends Frame {
 
     /**
      * Reads consecutive messages of a stream partition, without a subscription. The response is {@link ServerFrame.Fetched}.
-     * Since protocol version 2.
      *
      * @param readerId a read ends the client's pending read of the same destination and reader
      * @param maxBytes the limit of the response, which the first message may exceed, and in place the rest of a large log batch;
@@ -1350,7 +1344,7 @@ public sealed interface ClientFrame extends Frame {
      * @param waitMs how long to wait if the offset is the end offset
      * @param selector empty for all messages
      * @param inPlace whether the response may refer to the broker's memory; not encoded, so false over a socket
-     * @param uncommitted from version 3: whether to go beyond the stable offset, to records of undecided Kafka transactions
+     * @param uncommitted whether to go beyond the stable offset, to records of undecided Kafka transactions
      * @param kafkaBatches whether a response in place may have stored Kafka batches; not encoded either
      * @param sink may get such batches, and the response then has no messages; not encoded either
      */
@@ -1444,11 +1438,11 @@ public sealed interface ClientFrame extends Frame {
 
     /**
      * Finds the first retained message of a stream partition whose timestamp is at least the given one. The response is
-     * {@link ServerFrame.OffsetFound}. Since protocol version 2.
+     * {@link ServerFrame.OffsetFound}.
      *
-     * @param timestampMs milliseconds since 1970, -1 for the end offset, -2 for the start offset or, from version 3, -3
+     * @param timestampMs milliseconds since 1970, -1 for the end offset, -2 for the start offset or -3
      *     for the highest timestamp
-     * @param uncommitted from version 3: whether to go beyond the stable offset, to records of undecided Kafka transactions
+     * @param uncommitted whether to go beyond the stable offset, to records of undecided Kafka transactions
      */
     record FindOffset(int partition, long requestId, int destinationId, long timestampMs, boolean uncommitted)
             implements Command {

@@ -124,10 +124,9 @@ public sealed interface ServerFrame extends Frame {
      * @param user the authenticated user; empty for anonymous, or if authentication is off. An authenticated
      *     client may not name another user as JMSXUserID
      * @param userIdRequired whether each message must carry the user as JMSXUserID. Without a user: whether the property
-     *     must be absent, which is always so, but not announced, before protocol version 4
-     * @param timeMs the server's clock in milliseconds since 1970, 0 if not given; from protocol version 2
-     * @param maxUnconfirmed how many sends of a session may be unconfirmed; above {@link #BASE_MAX_UNCONFIRMED} from
-     *     protocol version 2 and cluster level 2, and lower for a user with a rate limit
+     *     must be absent
+     * @param timeMs the server's clock in milliseconds since 1970, 0 if not given
+     * @param maxUnconfirmed how many sends of a session may be unconfirmed; lower for a user with a rate limit
      * @param inMemory whether the server loses its data when it stops; from protocol version 9
      */
     record Welcome(
@@ -211,7 +210,7 @@ public sealed interface ServerFrame extends Frame {
         }
     }
 
-    /** The server reads nothing from this link for a time, because of its user's rate limit. Since protocol version 7. */
+    /** The server reads nothing from this link for a time, because of its user's rate limit. */
     record Throttled(long pauseMs) implements ServerFrame {
         @Override
         public void dispatch(Handler handler) {
@@ -342,7 +341,7 @@ public sealed interface ServerFrame extends Frame {
 
     /**
      * Precedes the confirmation of a NON_PERSISTENT send whose destination may soon reject sends. The client then waits for
-     * the result of each, until one is confirmed without this frame. Since protocol version 3.
+     * the result of each, until one is confirmed without this frame.
      */
     record NearLimit(int partition, long producer, long sequence) implements ServerFrame {
         @Override
@@ -364,7 +363,7 @@ public sealed interface ServerFrame extends Frame {
 
     /**
      * Topics are about to leave this partition. The client forgets its routes to all topics here, and responds with
-     * {@link ClientFrame.RoutesForgotten}. Since protocol version 3.
+     * {@link ClientFrame.RoutesForgotten}.
      */
     record ForgetRoutes(int partition, long round) implements ServerFrame {
         @Override
@@ -375,7 +374,7 @@ public sealed interface ServerFrame extends Frame {
 
     /**
      * Idle destinations are about to be deleted. The client opens those again that it is using, forgets the IDs of the others, and
-     * then responds with {@link ClientFrame.RoutesForgotten}. Since protocol version 5.
+     * then responds with {@link ClientFrame.RoutesForgotten}.
      */
     record ForgetDestinations(int partition, long round, List<Integer> destinationIds) implements ServerFrame {
 
@@ -417,9 +416,9 @@ public sealed interface ServerFrame extends Frame {
      * @param origin where it was sent to, if it was moved here
      * @param message the bytes that were sent
      * @param sentLane the lane that expresses the message's priority and delivery mode, or {@link #SAME_LANE}. They
-     *     differ if it was sent to a stream, which has one lane. Since protocol version 2
-     * @param fromStream whether the sequence is a stream's offset. Since protocol version 2
-     * @param presumed whether the count includes a delivery that a failed node may never have made. Since protocol version 5, and only
+     *     differ if it was sent to a stream, which has one lane
+     * @param fromStream whether the sequence is a stream's offset
+     * @param presumed whether the count includes a delivery that a failed node may never have made. Only
      *     for a gateway's consumer
      */
     record Deliver(
@@ -564,7 +563,7 @@ public sealed interface ServerFrame extends Frame {
      * Everything deliverable has been delivered. With request 0, a browser is at its end, and a consumer that
      * {@linkplain ClientFrame.Credit watches} could take a message.
      *
-     * @param neededBytes since version 5, and 0 for none: instead, the next message has this size and exceeds a strict byte limit. The
+     * @param neededBytes 0 for none: instead, the next message has this size and exceeds a strict byte limit. The
      *     consumer gets nothing before its next limit or {@linkplain ClientFrame.Drain#lentBytes loan}
      */
     record Drained(int partition, long requestId, int consumerId, int neededBytes) implements ServerFrame {
@@ -598,7 +597,7 @@ public sealed interface ServerFrame extends Frame {
     /**
      * Recalls prefetched deliveries because other consumers are idle. The client responds with an unseen
      * {@link ClientFrame.Release}, which may be empty. The consumer gets no delivery before that and loses its credit;
-     * it grants new credit when its application receives again. Since protocol version 5, credit that arrives before
+     * it grants new credit when its application receives again. Credit that arrives before
      * the response is lost too.
      */
     record Recall(int partition, int consumerId) implements ServerFrame {
@@ -608,7 +607,7 @@ public sealed interface ServerFrame extends Frame {
         }
     }
 
-    /** A queue or topic was deleted: the client resolves its name again before the next use. Since protocol version 2. */
+    /** A queue or topic was deleted: the client resolves its name again before the next use. */
     record DestinationDeleted(int partition, int destinationId, DestinationName destination) implements ServerFrame {
         @Override
         public void dispatch(Handler handler) {
@@ -624,7 +623,7 @@ public sealed interface ServerFrame extends Frame {
         }
     }
 
-    /** A page of a long table, from version 3. Further pages follow; the last one is a {@link Rows}. */
+    /** A page of a long table. Further pages follow; the last one is a {@link Rows}. */
     record MoreRows(int partition, long requestId, List<Map<String, String>> rows) implements ServerFrame {
         @Override
         public void dispatch(Handler handler) {

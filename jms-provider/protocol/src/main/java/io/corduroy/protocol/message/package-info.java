@@ -16,7 +16,7 @@
  *           bit  8     JMSXGroupSeq              zigzag varint
  *           bit  9     correlation id as bytes   varint: length; bytes
  *           bit 10     compression of the body   byte: algorithm, 0 none
- *           bit 11     data of another protocol  varint: length; bytes. Removed for protocol version 1
+ *           bit 11     data of another protocol  varint: length; bytes
  *           above      not defined: a reader refuses them, since it could not find the body
  *
  *  string   varint: length in bytes; the text, see TextEncoding

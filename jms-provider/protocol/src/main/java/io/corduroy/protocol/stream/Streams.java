@@ -11,7 +11,7 @@ public final class Streams {
     /** In place of a timestamp: the oldest retained offset. */
     public static final long EARLIEST = -2;
 
-    /** In place of a timestamp: the first message that has the highest timestamp. From protocol version 3. */
+    /** In place of a timestamp: the first message that has the highest timestamp. */
     public static final long HIGHEST_TIMESTAMP = -3;
 
     /** The offset and timestamp of a search that found no message. */
