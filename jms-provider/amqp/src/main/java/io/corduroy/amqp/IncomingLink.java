@@ -66,7 +66,6 @@ abstract class IncomingLink extends AmqpLink {
     private int credit;
     private int window = FIRST_CREDIT;
     private int unconfirmed;
-    private boolean withheld;
 
     IncomingLink(AmqpSession session, Attach request) {
         super(session, request);
@@ -209,20 +208,10 @@ abstract class IncomingLink extends AmqpLink {
         connection.transactions.doom(delivery.transactionId, why);
     }
 
-    /** Keeps back the first credit. */
-    final void withholdCredit() {
-        withheld = true;
-    }
-
-    final void releaseCredit() {
-        withheld = false;
-        renewCredit();
-    }
-
     private void renewCredit() {
         int wanted = connection.socket.gateway.isInputScarce() ? window : Math.max(window, BURST_CREDIT);
         boolean idleAndShort = unconfirmed == 0 && credit < Math.min(wanted, BURST_CREDIT);
-        if (isOpen() && !withheld && (credit + unconfirmed <= wanted / 2 || idleAndShort)) {
+        if (isOpen() && (credit + unconfirmed <= wanted / 2 || idleAndShort)) {
             credit = wanted - unconfirmed;
             writeFlow();
         }

@@ -24,8 +24,6 @@ final class ProducerLink extends IncomingLink {
     /** Null if each message names its own. */
     private @Nullable DestinationName destination;
 
-    private boolean hasWaited;
-
     ProducerLink(AmqpSession session, Attach request) {
         super(session, request);
         qpid = QpidProducer.of(request).orElse(null);
@@ -51,31 +49,9 @@ final class ProducerLink extends IncomingLink {
             boolean bare = Addresses.isBare(target.getAddress(), target.getCapabilities());
             withKind(destinationOf(target.getAddress(), kind), bare, completion, name -> {
                 destination = name;
-                connection.calls.resolve(name, completion.after(found -> checkRoom(name, completion)));
+                connection.calls.resolve(name, completion);
             });
         }
-    }
-
-    /**
-     * A client that closes its connection after each unconfirmed send can be slowed only by its first credit. Where there is room,
-     * that credit comes with the attach, because some clients fail a send that finds none.
-     */
-    private void checkRoom(DestinationName name, Completion<Nothing> attached) {
-        Runnable onWaiting = () -> {
-            if (!hasWaited) {
-                hasWaited = true;
-                withholdCredit();
-                attached.onDone(Nothing.NOTHING);
-            }
-        };
-        Runnable onChecked = () -> {
-            if (hasWaited) {
-                releaseCredit();
-            } else {
-                attached.onDone(Nothing.NOTHING);
-            }
-        };
-        sender.checkRoom(name, onWaiting, Completion.of(room -> onChecked.run(), rejects -> onChecked.run()));
     }
 
     /** A presettled reply to a requester that has left is dropped, because an error would end the service's link. */

@@ -202,24 +202,6 @@ class FlowTest extends ListenerFixture {
     }
 
     @Test
-    void aNewLinkGetsNoCreditWhileAConnectionThatHasLeftHasOverfilledItsQueue() throws Exception {
-        createQueue(Map.of("max-messages", "1", "overflow", "block"));
-        send(queue, "first");
-        AmqpClient leaving = attached(sender(0, queue));
-        leaving.write(leaving.transfer(0).setSettled(true), text("beyond"));
-        leaving.send(new Close());
-        leaving.awaitClose();
-
-        AmqpClient client = attached(sender(0, queue));
-        assertThat(echo(client, client.flow().setHandle(0)).getLinkCredit()).isZero();
-
-        client.attach(receiver(1, queue).setSenderSettleMode(SenderSettleMode.SETTLED));
-        client.send(client.flow(1, 2));
-        assertThat(client.receive().show() + client.receive().show()).isEqualTo("firstbeyond");
-        assertThat(client.next(Flow.class).getLinkCredit()).isPositive();
-    }
-
-    @Test
     void anIdleLinkHasCreditForABurstOfLargeMessages() throws Exception {
         AmqpClient client = attached(sender(0, "topic://" + queue));
         long least = Long.MAX_VALUE;

@@ -8,6 +8,7 @@ import jakarta.jms.BytesMessage;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;
+import jakarta.jms.MessageProducer;
 import jakarta.jms.Session;
 import jakarta.jms.StreamMessage;
 import java.util.ArrayList;
@@ -207,6 +208,20 @@ class AsSentTest extends CoreFixture {
 
         assertThatThrownBy(() -> send(emoji.repeat((4 << 20) / 6 + 1)))
                 .hasMessageContaining("gateway.max-message-size");
+    }
+
+    @Test
+    void aStreamThatIsTooLargeAsOpenWireWouldDeliverItIsRefused() throws JMSException {
+        Session session = session();
+        MessageProducer producer = session.createProducer(queue());
+        StreamMessage zeros = session.createStreamMessage();
+        zeros.writeBytes(new byte[3 << 20]);
+        StreamMessage emoji = session.createStreamMessage();
+        emoji.writeString(Character.toString(0x1f600).repeat((3 << 20) / 4));
+
+        producer.send(zeros);
+
+        assertThatThrownBy(() -> producer.send(emoji)).hasMessageContaining("gateway.max-message-size");
     }
 
     @ParameterizedTest

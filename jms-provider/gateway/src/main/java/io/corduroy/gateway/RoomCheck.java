@@ -8,7 +8,7 @@ import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
 
 /** Asks each partition of a sender's destination whether it has room. It creates no destination. */
-record RoomCheck(GatewayEngine host, Sender sender, Runnable onWaiting) {
+record RoomCheck(GatewayEngine host, Sender sender) {
     private static final int POLL_MS = 100;
 
     void start(DestinationName written, Completion<Nothing> completion) {
@@ -77,7 +77,6 @@ record RoomCheck(GatewayEngine host, Sender sender, Runnable onWaiting) {
         } else if (hasProducer) {
             host.schedule(POLL_MS, () -> ask(target, true, completion));
         } else {
-            onWaiting.run();
             host.engine.openProducer(
                     sender.session().id(),
                     target.partition(),

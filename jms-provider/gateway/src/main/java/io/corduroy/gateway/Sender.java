@@ -7,6 +7,8 @@ import io.corduroy.client.engine.Route;
 import io.corduroy.client.send.SessionRoutes;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.message.BodyType;
+import io.corduroy.protocol.message.TextEncoding;
+import io.corduroy.protocol.message.ValueReader;
 import jakarta.jms.JMSException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
@@ -82,12 +84,7 @@ public final class Sender {
      * is full and rejects. Neither later calls nor the end of the connection wait for it.
      */
     public void checkRoom(DestinationName written, Completion<Nothing> completion) {
-        checkRoom(written, () -> {}, completion);
-    }
-
-    /** The same, and says so, perhaps more than once, if it has to wait for room. */
-    public void checkRoom(DestinationName written, Runnable onWaiting, Completion<Nothing> completion) {
-        host.steps.run(Steps.Caller.of(this), () -> new RoomCheck(host, this, onWaiting).start(written, completion));
+        host.steps.run(Steps.Caller.of(this), () -> new RoomCheck(host, this).start(written, completion));
     }
 
     private void whenRoom(int delayMs, Runnable action) {
@@ -126,10 +123,10 @@ public final class Sender {
         for (ByteBuffer part : message.fields.body()) {
             bytes += part.remaining();
         }
-        if (2 * bytes > host.gateway.maxMessageBytes() && message.fields.bodyType() == BodyType.TEXT) {
-            bytes += message.fields.body().stream()
-                    .mapToLong(Sender::growthInOpenWire)
-                    .sum();
+        if (2 * bytes > host.gateway.maxMessageBytes()) {
+            for (ByteBuffer part : message.fields.body()) {
+                bytes += growthInOpenWire(message.fields.bodyType(), part);
+            }
         }
         if (bytes > host.gateway.maxMessageBytes()) {
             throw new JMSException("message not sent: its body has " + bytes
@@ -139,7 +136,19 @@ public final class Sender {
     }
 
     /** OpenWire has Java's modified UTF-8, with two bytes for a NUL, and six instead of four for an emoji. */
-    private static long growthInOpenWire(ByteBuffer utf8) {
+    private static long growthInOpenWire(BodyType type, ByteBuffer part) {
+        long bytes = type == BodyType.TEXT ? growthOf(part) : 0;
+        if (type == BodyType.STREAM) {
+            for (ValueReader values = new ValueReader(part.duplicate()); values.hasNext(); ) {
+                if (values.nextValue() instanceof String text) {
+                    bytes += growthOf(ByteBuffer.wrap(TextEncoding.encode(text)));
+                }
+            }
+        }
+        return bytes;
+    }
+
+    private static long growthOf(ByteBuffer utf8) {
         long bytes = 0;
         for (int i = utf8.position(); i < utf8.limit(); i++) {
             int unit = Byte.toUnsignedInt(utf8.get(i));

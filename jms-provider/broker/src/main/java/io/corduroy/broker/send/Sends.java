@@ -134,24 +134,16 @@ public final class Sends {
     }
 
     public void onAwaitRoom(AttachedClient client, ClientFrame.AwaitRoom command) {
-        ProducerProgress progress = progressOf(client, command.producer());
-        if (command.maxWaitMs() > 0) { // its session is closing
-            noteOverflow(progress);
-        }
-        blocked.onAwaitRoom(client, progress, command);
+        blocked.onAwaitRoom(client, progressOf(client, command.producer()), command);
     }
 
     public void onExceedLimit(AttachedClient client, ClientFrame.ExceedLimit command) {
         ProducerProgress progress = progressOf(client, command.producer());
-        noteOverflow(progress);
-        blocked.onExceedLimit(client, progress, command.requestId());
-    }
-
-    private void noteOverflow(@Nullable ProducerProgress progress) {
         BlockedProducers.Block block = progress == null ? null : progress.block;
         if (block != null) {
             overflows.onOverflow(block.destination, new Overflows.Message(block.bytes, block.selective, null, 0));
         }
+        blocked.onExceedLimit(client, progress, command.requestId());
     }
 
     public void onCheckRoom(AttachedClient client, ClientFrame.CheckRoom command) {
