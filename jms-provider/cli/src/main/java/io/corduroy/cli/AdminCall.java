@@ -106,7 +106,9 @@ final class AdminCall implements Callable<Integer> {
         if (verb.needsNoQuorum() && StaleWarning.print(connection, spec)) {
             return ExitCode.UNREACHABLE;
         }
-        ClusterCheck.run(spec, rows, connection);
+        if (verb == AdminVerb.CLUSTER_STATUS) {
+            ClusterCheck.run(spec, rows, connection);
+        }
         reportDelayed(connection, new AdminRequest(verb, arguments));
         return verb.isReadOnly() || "true".equals(arguments.get(AdminArgument.DRY_RUN.key()))
                 ? ExitCode.OK

@@ -88,7 +88,6 @@ final class ClusterCheck {
         }
     }
 
-    /** A server of an earlier release has neither the column nor the verb. */
     private static List<String> problems(
             List<Map<String, String>> nodes, List<String> ignored, AdminConnection connection) throws JMSException {
         if (nodes.stream().allMatch(row -> cell(row, AdminColumn.PROBLEMS).isEmpty())) {
@@ -140,8 +139,7 @@ final class ClusterCheck {
     private static Optional<String> outOfSync(List<Map<String, String>> nodes) {
         if (nodes.isEmpty() || !nodes.get(0).containsKey(AdminColumn.OFFLINE.key())) {
             throw new CommandFailure(
-                    ExitCode.FAILED,
-                    "cluster health is unknown: the node that responded is still starting, or runs a release that does not report it");
+                    ExitCode.FAILED, "cluster health is unknown: the node that responded is still starting");
         }
         List<Integer> offline = partitions(nodes, AdminColumn.OFFLINE);
         List<Integer> underReplicated = partitions(nodes, AdminColumn.UNDER_REPLICATED);

@@ -197,6 +197,7 @@ abstract class OperationsContract {
             CommandRun unconfirmed = CommandRun.of("queue", "rewind", name, "--to", "1m", "--url", urls().get(0));
             assertThat(unconfirmed.err()).contains("12 messages", "--yes");
             run("queue", "rewind", name, "--to", ids.get(7), "--yes");
+            run("queue", "fork", name, name + ".rest", "--check");
             run("queue", "fork", name, name + ".rest");
             run("queue", "fork", name, name + ".all", "--from", "earliest");
 
