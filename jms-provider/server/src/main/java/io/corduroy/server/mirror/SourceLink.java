@@ -112,10 +112,7 @@ public final class SourceLink {
                 events.accept(new Opened(welcome.image()));
             } else if (frame instanceof ServerFrame.Refused refused) {
                 code = refused.code();
-                link.close(
-                        code == ErrorCode.UNSUPPORTED_VERSION
-                                ? "this release of the source cannot be mirrored; upgrade it"
-                                : refused.text());
+                link.close(refused.text());
             }
         }
 
