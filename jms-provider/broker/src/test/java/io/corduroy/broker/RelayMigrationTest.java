@@ -9,6 +9,7 @@ import io.corduroy.broker.state.RelayDirection;
 import io.corduroy.protocol.BranchId;
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.DestinationSettings;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.MessageIdentity;
 import io.corduroy.protocol.Origin;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -49,6 +51,7 @@ class RelayMigrationTest {
     private static final BranchId BRANCH = new BranchId(7, new byte[] {1}, new byte[] {1});
     private static final int DELAY_MS = 600_000;
 
+    private BrokerConfig config = BrokerConfig.defaults();
     private final Side home = new Side(2);
     private final Side gathered = new Side(1);
     private TestClient old;
@@ -66,7 +69,7 @@ class RelayMigrationTest {
         }
 
         private TestPartition open(int as, int level, boolean forwards) {
-            TestPartition opened = new TestPartition(as, BrokerConfig.defaults(), TestPartition.SMALL, number, level);
+            TestPartition opened = new TestPartition(as, config, TestPartition.SMALL, number, level);
             opened.partitionCount = 2;
             opened.placement = name -> name.equals(TOPIC) ? 2 : as;
             opened.forwarder = forwards ? Optional.of(this) : Optional.empty();
@@ -225,7 +228,17 @@ class RelayMigrationTest {
         }
     }
 
-    private List<String> backlog(String queue) {
+    /** The queue's name ends with the subscription's number. */
+    private List<String> backlogQueues(String prefix) {
+        return home.queues().stream().filter(name -> name.startsWith(prefix)).toList();
+    }
+
+    private List<String> backlog(String prefix) {
+        assertThat(backlogQueues(prefix)).hasSize(1);
+        return textsOf(backlogQueues(prefix).get(0));
+    }
+
+    private List<String> textsOf(String queue) {
         TestClient reader = home.client();
         reader.consume(1, reader.open(new DestinationName(DestinationName.Kind.QUEUE, queue)), 100);
         return reader.takeTexts();
@@ -305,6 +318,51 @@ class RelayMigrationTest {
     }
 
     @Test
+    void theRulesForNewQueuesDropNothingOfABacklog() throws Exception {
+        old.send(old.producer(1), home.id(), "a", "b", "c");
+        DestinationSettings ring =
+                DestinationSettings.DEFAULTS.with(Map.of("max-messages", "1", "overflow", "drop-oldest"));
+        config = BrokerConfig.builder().newDestinations(any -> ring).build();
+
+        upgrade();
+        runAWhile();
+
+        assertRelayEnded();
+        assertThat(backlog(BACKLOG)).containsExactly("a", "b", "c");
+    }
+
+    @Test
+    void aBacklogKeepsTheTopicsExpiryAndDeadLetterSettings() {
+        Map<String, String> settings =
+                Map.of("expiry-queue", "late", "dead-letter-queue", "dead", "max-deliveries", "3");
+        Map<String, String> alteration = new TreeMap<>(settings);
+        alteration.put("name", "news");
+        assertThat(home.execute("topic.alter", alteration).text()).isEmpty();
+        old.send(old.producer(1), home.id(), "a");
+
+        upgrade();
+        runAWhile();
+
+        DestinationName queue = new DestinationName(
+                DestinationName.Kind.QUEUE, backlogQueues(BACKLOG).get(0));
+        assertThat(Objects.requireNonNull(home.partition.engine.state().destination(queue))
+                        .settings()
+                        .toMap())
+                .containsAllEntriesOf(settings);
+    }
+
+    @Test
+    void subscriptionsWhoseNamesReadAlikeGetAQueueEach() {
+        subscribe(old, home, new SubscriptionSpec(SubscriptionSpec.Kind.SHARED_DURABLE, "", "app.old", false), "");
+        old.send(old.producer(1), home.id(), "a");
+
+        upgrade();
+        runAWhile();
+
+        assertThat(backlogQueues(BACKLOG)).map(this::textsOf).containsExactly(List.of("a"), List.of("a"));
+    }
+
+    @Test
     void aQueueGetsOnlyWhatItsSelectorAcceptsAndANameThatClientsCanUse() {
         subscribe(old, home, new SubscriptionSpec(SubscriptionSpec.Kind.SHARED_DURABLE, "", "a,b*", false), "n = 1");
         subscribe(old, home, new SubscriptionSpec(SubscriptionSpec.Kind.SHARED_DURABLE, "", "none", false), "n = 7");
@@ -320,8 +378,9 @@ class RelayMigrationTest {
         runAWhile();
 
         assertRelayEnded();
-        assertThat(home.queues()).hasSize(2).contains(BACKLOG).anySatisfy(name -> {
-            assertThat(name).matches("backlog\\.news\\.a_b_\\.[-0-9a-f]{36}");
+        assertThat(backlogQueues(BACKLOG)).hasSize(1);
+        assertThat(home.queues()).hasSize(2).anySatisfy(name -> {
+            assertThat(name).matches("backlog\\.news\\.a_b_-\\d+");
             assertThat(home.partition.depth(home.client().open(new DestinationName(DestinationName.Kind.QUEUE, name))))
                     .isOne();
         });
@@ -338,7 +397,7 @@ class RelayMigrationTest {
         side.partition.settle();
         upgrade();
         runAWhile();
-        assertThat(home.queues()).doesNotContain(BACKLOG);
+        assertThat(backlogQueues(BACKLOG)).isEmpty();
 
         side.partition.advance(DELAY_MS);
         runAWhile();
@@ -371,7 +430,7 @@ class RelayMigrationTest {
         sender.done(sender.prepare(BRANCH, 1, 2, 2, 0, 1));
         upgrade();
         runAWhile();
-        assertThat(home.queues()).doesNotContain(BACKLOG);
+        assertThat(backlogQueues(BACKLOG)).isEmpty();
 
         side.client().decide(BRANCH, true);
         runAWhile();
@@ -406,7 +465,7 @@ class RelayMigrationTest {
         old.release(1, true, old.takeDeliveries());
         upgrade();
         runAWhile();
-        assertThat(home.queues()).doesNotContain(BACKLOG);
+        assertThat(backlogQueues(BACKLOG)).isEmpty();
 
         home.partition.advance(30_000);
         runAWhile();
@@ -442,7 +501,7 @@ class RelayMigrationTest {
             assertThat(side.partition.engine.state().routes().relays()).isEmpty();
         }
 
-        assertThat(home.queues()).containsExactly(BACKLOG);
+        assertThat(home.queues()).singleElement().asString().startsWith(BACKLOG);
     }
 
     @Test

@@ -18,6 +18,7 @@ import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.operation.OperationCall;
 import io.corduroy.protocol.routing.TopicPattern;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -384,9 +385,11 @@ class TopicMovesTest {
                 HOME, transfer.producer(1), 1, topic, 1, true, true, 4, 5, 0, 0, "", 0, origin, TestClient.text("a")));
         transfer.done(transfer.commit(1, 1, 0));
 
-        assertThat(partition.depth(transfer.open(new DestinationName(
-                        DestinationName.Kind.QUEUE, "backlog." + TOPIC.name() + "." + DURABLE.name()))))
-                .isOne();
+        List<Destination> backlogs = new ArrayList<>();
+        partition.engine.state().destinations().forEach(backlogs::add);
+        backlogs.removeIf(each -> !each.name().name().startsWith("backlog." + TOPIC.name() + "." + DURABLE.name()));
+        assertThat(backlogs).hasSize(1);
+        assertThat(partition.depth(backlogs.get(0).id())).isOne();
     }
 
     /** The session's later sends go straight to the gathering partition, and would overtake relayed ones. */

@@ -87,8 +87,8 @@ final class ReleasedTopicsTest {
                                         row.getOrDefault("subscription", "").startsWith("newer")));
                 for (String topic : TOPICS) {
                     expectAll(shared(context, topic, "newer"), topic, CONSUMED);
-                    expectAll(backlog(context, topic + ".first-" + topic), topic, 0);
-                    expectAll(backlog(context, topic + ".till." + topic), topic, CONSUMED);
+                    expectAll(backlog(admin, context, topic + ".first-" + topic), topic, 0);
+                    expectAll(backlog(admin, context, topic + ".till." + topic), topic, CONSUMED);
                 }
             }
             assertThat(Files.readString(server.log())).contains("is replaced by a queue");
@@ -155,8 +155,11 @@ final class ReleasedTopicsTest {
         return context.createSharedDurableConsumer(context.createTopic(topic), side + "-" + topic);
     }
 
-    private static JMSConsumer backlog(JMSContext context, String subscription) {
-        return context.createConsumer(context.createQueue("backlog." + subscription));
+    private static JMSConsumer backlog(Admin admin, JMSContext context, String subscription) throws Exception {
+        List<Map<String, String>> queues =
+                admin.ask(AdminVerb.QUEUE_LIST, Map.of("pattern", "backlog." + subscription + "-*"));
+        assertThat(queues).hasSize(1);
+        return context.createConsumer(context.createQueue(queues.get(0).getOrDefault("name", "")));
     }
 
     @Test

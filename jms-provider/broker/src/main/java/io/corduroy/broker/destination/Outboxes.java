@@ -130,6 +130,15 @@ public final class Outboxes {
         return open(RelayOutbox.nameOf(topic, placement), topic.name(), Map.of());
     }
 
+    /** The queue for a subscription of release 1. The configured settings could drop its messages, so it does not get them. */
+    DestinationName openBacklogOf(Subscription subscription) {
+        DestinationName name = RelayMigration.queueOf(subscription, placement);
+        if (state.destination(name) == null) {
+            journal.append(journal.write.destinationCreated(name, 0, RelayMigration.settingsFor(subscription)));
+        }
+        return name;
+    }
+
     private DestinationName open(DestinationName name, DestinationName target, Map<String, String> extraSettings) {
         Destination outbox = state.destination(name);
         if (outbox == null || !deletions.admit(outbox)) {

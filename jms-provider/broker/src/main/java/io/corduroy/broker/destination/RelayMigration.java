@@ -10,19 +10,18 @@ import io.corduroy.broker.state.RelayDirection;
 import io.corduroy.broker.state.Subscription;
 import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.ShareLayout;
 import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.operation.OperationCall;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,6 +38,16 @@ public final class RelayMigration {
     private static final Logger LOG = LoggerFactory.getLogger(RelayMigration.class);
     private static final int POLL_MS = 200;
     private static final int MAX_NAME_LENGTH = 200;
+    private static final List<DestinationSetting> INHERITED = List.of(
+            DestinationSetting.MAX_DELIVERIES,
+            DestinationSetting.REDELIVERY_DELAY,
+            DestinationSetting.REDELIVERY_BACKOFF,
+            DestinationSetting.REDELIVERY_MAX_DELAY,
+            DestinationSetting.REDELIVERY_BLOCKING,
+            DestinationSetting.DEAD_LETTER_QUEUE,
+            DestinationSetting.DEAD_LETTER_NON_PERSISTENT,
+            DestinationSetting.EXPIRY_QUEUE,
+            DestinationSetting.DURABILITY);
 
     private final PartitionState state;
     private final Journal journal;
@@ -64,18 +73,26 @@ public final class RelayMigration {
         this.placement = placement;
     }
 
-    /** The queue that takes the backlog of a subscription on a topic's home. Its name has no character that a client interprets. */
-    static DestinationName queueOf(Subscription subscription) {
+    /**
+     * The queue that takes the backlog of a subscription on a topic's home. Its name has no character that a client interprets, and
+     * the subscription's number keeps it apart from those that read alike.
+     */
+    static DestinationName queueOf(Subscription subscription, Placement placement) {
         SubscriptionSpec spec = subscription.spec();
         String wanted = "backlog." + subscription.destination().name().name() + "."
                 + (spec.clientId().isEmpty() ? "" : spec.clientId() + ".") + spec.name();
         String name =
                 wanted.substring(0, Math.min(wanted.length(), MAX_NAME_LENGTH)).replaceAll("[^A-Za-z0-9._-]", "_");
-        return new DestinationName(
-                DestinationName.Kind.QUEUE,
-                name.equals(wanted)
-                        ? name
-                        : name + "." + UUID.nameUUIDFromBytes(wanted.getBytes(StandardCharsets.UTF_8)));
+        return placement.queueHere(name + "-" + subscription.id());
+    }
+
+    /** That queue treats expired and failed messages as the topic does, and has no limits. */
+    static Map<String, String> settingsFor(Subscription subscription) {
+        Map<String, String> settings =
+                new TreeMap<>(subscription.destination().settings().toMap());
+        settings.keySet()
+                .retainAll(INHERITED.stream().map(DestinationSetting::key).toList());
+        return settings;
     }
 
     /** Called on every turn of the leader, after {@link VirtualTopics} has taken what is available. */
@@ -111,7 +128,7 @@ public final class RelayMigration {
                         topic.name().name(),
                         each.describe(),
                         each.depth(),
-                        queueOf(each).name());
+                        queueOf(each, placement).name());
             }
         }
     }

@@ -134,8 +134,9 @@ public final class VirtualTopics {
             Load moved = new Load(count, bytesBefore - binding.untaken().bytes());
             DestinationName local = binding.isRelay()
                     ? outboxes.openForRelay(binding.destination())
-                    : outboxes.localQueueFor(
-                            binding.destination(), queue == null ? RelayMigration.queueOf(binding) : queue);
+                    : queue == null
+                            ? outboxes.openBacklogOf(binding)
+                            : outboxes.localQueueFor(binding.destination(), queue);
             outboxes.move(MoveReason.COMMAND, binding, durable.build(), volatiles.build(), local);
 
             journal.requestFlush();

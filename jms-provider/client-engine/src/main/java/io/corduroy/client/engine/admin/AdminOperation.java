@@ -86,8 +86,7 @@ public final class AdminOperation {
             case QUEUE_DELETE, TOPIC_DELETE -> exclusively(request, AtomicChanges::delete);
             case SUBSCRIPTION_CREATE -> exclusively(request, AtomicChanges::createSubscription);
             case SUBSCRIPTION_DELETE -> exclusively(request, AtomicChanges::deleteSubscription);
-            case SUBSCRIPTION_STAT ->
-                steps.locateSubscription(name, request, new SubscriptionShares(steps, request)::stat);
+            case SUBSCRIPTION_STAT -> steps.statHome(name, new SubscriptionShares(steps, request)::stat);
             case TOPIC_BIND, TOPIC_UNBIND ->
                 RoutingSteps.changeBinding(steps, request, step -> new AdminOperation(engine, step).withTimer(timer));
             case TOPIC_LAYOUT -> readLayouts(request);
@@ -140,7 +139,7 @@ public final class AdminOperation {
 
     private void replay(AdminRequest request, DestinationName name) {
         if (request.flag(AdminArgument.DRY_RUN) || request.flag(AdminArgument.CHECK)) {
-            steps.locateSubscription(name, request, new ReplayOperation(engine, request, completion)::start);
+            steps.statHome(name, new ReplayOperation(engine, request, completion)::start);
             return;
         }
         // Prepared steps do not exclude each other, so forks to one name take turns at the home of that name.
@@ -149,9 +148,8 @@ public final class AdminOperation {
                 forks ? queue(request.required(AdminArgument.FORK_NAME)) : name,
                 Attempt.Lock.changeIf(forks),
                 attempt -> attempt.steps()
-                        .locateSubscription(
+                        .statHome(
                                 name,
-                                request,
                                 source -> new ReplayOperation(
                                                 engine, request, attempt.steps().completion())
                                         .start(source, attempt)));

@@ -165,7 +165,7 @@ record AtomicChanges(Attempt attempt, AdminRequest request, AdminOperation.Timer
         RoutingSteps.openIfWildcard(
                 steps,
                 name,
-                () -> steps.locateSubscription(name, request, topic -> {
+                () -> steps.statHome(name, topic -> {
                     if (topic.others().isEmpty()) {
                         new SubscriptionShares(attempt.once(), request).create(topic);
                     } else {
@@ -189,7 +189,7 @@ record AtomicChanges(Attempt attempt, AdminRequest request, AdminOperation.Timer
 
     /** Even a single share takes a step, because a step releases a deep backlog in slices. */
     void deleteSubscription(DestinationName name) {
-        attempt.steps().locateSubscription(name, request, topic -> {
+        attempt.steps().statHome(name, topic -> {
             attempt.prepare(onEach(topic.shares(), request.arguments()), prepared -> {
                 if (prepared.missing().size() == topic.layout().size()) {
                     attempt.steps().completion().onFailed(prepared.missing().get(0));

@@ -28,10 +28,6 @@ record DestinationInfo(DestinationName name, int homePartition, ShareLayout layo
                 .toList();
     }
 
-    DestinationInfo onlyAtHome() {
-        return new DestinationInfo(name, homePartition, new ShareLayout(List.of(homePartition), 1, layout.id()), rows);
-    }
-
     List<Recipient> others() {
         return shares().stream().filter(each -> !each.equals(home())).toList();
     }

@@ -4,7 +4,6 @@ import io.corduroy.client.engine.ClientEngine;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
 import io.corduroy.protocol.AdminArgument;
-import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
@@ -16,7 +15,6 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
@@ -183,32 +181,6 @@ record Steps(ClientEngine engine, Completion<List<Map<String, String>>> completi
                                 ? TopicPattern.layout(home.partition(), engine.partitions())
                                 : ShareLayout.of(rows.get(0), home.partition(), engine.hashModulus()),
                         rows)));
-    }
-
-    /** As {@link #statHome}, with the home as the only share if release 1 has left the request's subscription there. */
-    void locateSubscription(DestinationName name, AdminRequest request, Consumer<DestinationInfo> then) {
-        statHome(name, topic -> {
-            if (name.kind().isQueue()
-                    || topic.shares().contains(topic.home())
-                    || topic.count(AdminColumn.SUBSCRIPTIONS) == 0) {
-                then.accept(topic);
-                return;
-            }
-            Map<String, String> arguments = new TreeMap<>(request.arguments());
-            arguments
-                    .keySet()
-                    .retainAll(List.of(
-                            AdminArgument.TOPIC.key(),
-                            AdminArgument.SUBSCRIPTION.key(),
-                            AdminArgument.CLIENT_ID.key(),
-                            AdminArgument.SHARED.key()));
-            askEach(
-                    List.of(topic.home()),
-                    AdminVerb.SUBSCRIPTION_STAT,
-                    arguments,
-                    Set.of(ErrorCode.SUBSCRIPTION_UNKNOWN),
-                    rows -> then.accept(rows.isEmpty() ? topic : topic.onlyAtHome()));
-        });
     }
 
     /** Asks all shares. */

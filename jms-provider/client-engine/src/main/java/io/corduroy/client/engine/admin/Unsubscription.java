@@ -27,11 +27,7 @@ record Unsubscription(Steps steps, AdminRequest request, int asker, String ticke
     /** The search takes no lock, so the partitions that have nothing to do wait for no deletion. */
     void start() {
         Steps found = new Steps(steps.engine(), Completion.of(rows -> delete(), steps.completion()::onFailed));
-        order(
-                found,
-                false,
-                attempt -> attempt.steps()
-                        .locateSubscription(topic(), request, info -> requireFirst(attempt.steps(), info)));
+        order(found, false, attempt -> attempt.steps().statHome(topic(), info -> requireFirst(attempt.steps(), info)));
     }
 
     private void requireFirst(Steps search, DestinationInfo topic) {
@@ -64,7 +60,7 @@ record Unsubscription(Steps steps, AdminRequest request, int asker, String ticke
         order(
                 steps,
                 true,
-                attempt -> attempt.steps().locateSubscription(topic(), request, topic -> {
+                attempt -> attempt.steps().statHome(topic(), topic -> {
                     if (topic.layout().partitions().contains(asker)) {
                         attempt.carryOut(List.of(
                                 topic.shares().stream().map(this::stepOn).toList()));
