@@ -238,6 +238,15 @@ class RelayMigrationTest {
         return textsOf(backlogQueues(prefix).get(0));
     }
 
+    /** It exists already, because a consumer would create it with the configured limits. */
+    private void assertBacklogQueueAwaitsItsFirstMessage() {
+        assertThat(backlogQueues(BACKLOG)).map(this::depthOf).containsExactly(0L);
+    }
+
+    private long depthOf(String queue) {
+        return home.partition.depth(home.client().open(new DestinationName(DestinationName.Kind.QUEUE, queue)));
+    }
+
     private List<String> textsOf(String queue) {
         TestClient reader = home.client();
         reader.consume(1, reader.open(new DestinationName(DestinationName.Kind.QUEUE, queue)), 100);
@@ -379,11 +388,8 @@ class RelayMigrationTest {
 
         assertRelayEnded();
         assertThat(backlogQueues(BACKLOG)).hasSize(1);
-        assertThat(home.queues()).hasSize(2).anySatisfy(name -> {
-            assertThat(name).matches("backlog\\.news\\.a_b_-\\d+");
-            assertThat(home.partition.depth(home.client().open(new DestinationName(DestinationName.Kind.QUEUE, name))))
-                    .isOne();
-        });
+        assertThat(backlogQueues("backlog.news.a_b_-")).map(this::depthOf).containsExactly(1L);
+        assertThat(backlogQueues("backlog.news.none-")).map(this::depthOf).containsExactly(0L);
     }
 
     @ParameterizedTest
@@ -397,7 +403,7 @@ class RelayMigrationTest {
         side.partition.settle();
         upgrade();
         runAWhile();
-        assertThat(backlogQueues(BACKLOG)).isEmpty();
+        assertBacklogQueueAwaitsItsFirstMessage();
 
         side.partition.advance(DELAY_MS);
         runAWhile();
@@ -430,7 +436,7 @@ class RelayMigrationTest {
         sender.done(sender.prepare(BRANCH, 1, 2, 2, 0, 1));
         upgrade();
         runAWhile();
-        assertThat(backlogQueues(BACKLOG)).isEmpty();
+        assertBacklogQueueAwaitsItsFirstMessage();
 
         side.client().decide(BRANCH, true);
         runAWhile();
@@ -465,7 +471,7 @@ class RelayMigrationTest {
         old.release(1, true, old.takeDeliveries());
         upgrade();
         runAWhile();
-        assertThat(backlogQueues(BACKLOG)).isEmpty();
+        assertBacklogQueueAwaitsItsFirstMessage();
 
         home.partition.advance(30_000);
         runAWhile();

@@ -130,13 +130,10 @@ public final class Outboxes {
         return open(RelayOutbox.nameOf(topic, placement), topic.name(), Map.of());
     }
 
-    /** The queue for a subscription of release 1. The configured settings could drop its messages, so it does not get them. */
+    /** The queue on this partition that takes the messages of a subscription of release 1. */
     DestinationName openBacklogOf(Subscription subscription) {
-        DestinationName name = RelayMigration.queueOf(subscription, placement);
-        if (state.destination(name) == null) {
-            journal.append(journal.write.destinationCreated(name, 0, RelayMigration.settingsFor(subscription)));
-        }
-        return name;
+        return localQueueFor(
+                subscription.destination(), RelayMigration.openQueue(subscription, placement, state, journal));
     }
 
     private DestinationName open(DestinationName name, DestinationName target, Map<String, String> extraSettings) {

@@ -4,6 +4,7 @@ import io.corduroy.broker.attachment.AttachedClient.LinkSide;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.journal.PartitionContext;
 import io.corduroy.broker.port.Effects;
+import io.corduroy.broker.record.SettingOrigins;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.RelayDirection;
@@ -28,7 +29,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Ends the {@linkplain RelayDirection relays} that a log still has, without losing a message. No client can reach the durable
- * subscriptions on a gathered topic's home, so {@link VirtualTopics} empties each into a {@linkplain #queueOf queue}, as it
+ * subscriptions on a gathered topic's home, so {@link VirtualTopics} empties each into a {@linkplain #openQueue queue}, as it
  * empties the relays into their outboxes. This class deletes the subscriptions once nothing more can arrive for them.
  *
  * <p>The gathering partition ends its relay first, and the home follows when that outbox is empty. Every step is an ordinary
@@ -77,7 +78,7 @@ public final class RelayMigration {
      * The queue that takes the backlog of a subscription on a topic's home. Its name has no character that a client interprets, and
      * the subscription's number keeps it apart from those that read alike.
      */
-    static DestinationName queueOf(Subscription subscription, Placement placement) {
+    private static DestinationName queueOf(Subscription subscription, Placement placement) {
         SubscriptionSpec spec = subscription.spec();
         String wanted = "backlog." + subscription.destination().name().name() + "."
                 + (spec.clientId().isEmpty() ? "" : spec.clientId() + ".") + spec.name();
@@ -86,12 +87,23 @@ public final class RelayMigration {
         return placement.queueHere(name + "-" + subscription.id());
     }
 
-    /** That queue treats expired and failed messages as the topic does, and has no limits. */
-    static Map<String, String> settingsFor(Subscription subscription) {
+    /** Creates that queue if it is missing. A client would create it with the configured settings, which can drop messages. */
+    static DestinationName openQueue(
+            Subscription subscription, Placement placement, PartitionState state, Journal journal) {
+        DestinationName name = queueOf(subscription, placement);
+        if (state.destination(name) == null) {
+            journal.append(journal.write.destinationCreated(name, 0, settingsFor(subscription)));
+        }
+        return name;
+    }
+
+    /** It treats expired and failed messages as the topic does, has no limits, and follows no rules. */
+    private static Map<String, String> settingsFor(Subscription subscription) {
         Map<String, String> settings =
                 new TreeMap<>(subscription.destination().settings().toMap());
         settings.keySet()
                 .retainAll(INHERITED.stream().map(DestinationSetting::key).toList());
+        settings.put(SettingOrigins.KEY, SettingOrigins.ofCreation(Set.copyOf(DestinationSetting.keys())));
         return settings;
     }
 
@@ -105,7 +117,7 @@ public final class RelayMigration {
         if (!started) {
             started = true;
             earlier.putAll(state.uncommittedSendsTo(topic -> topic.relay() != null));
-            relays.forEach(relay -> logBacklogs(relay.destination()));
+            relays.forEach(relay -> openQueues(relay.destination()));
         }
         earlier.keySet().removeIf(transaction -> !state.isUndecided(transaction));
         relays.stream().filter(this::mayEnd).forEach(this::end);
@@ -119,16 +131,17 @@ public final class RelayMigration {
         return state.routes().relays().isEmpty() || shell.forwarder().isEmpty() ? Long.MAX_VALUE : dueMs;
     }
 
-    private void logBacklogs(Destination topic) {
+    private void openQueues(Destination topic) {
         for (Subscription each : topic.subscriptions()) {
             if (topic.isRelayHome() && !each.isRelay()) {
+                DestinationName queue = openQueue(each, placement, state, journal);
                 LOG.warn(
                         "a subscription of release 1 is replaced by a queue: partition={} topic={} subscription={} messages={} queue={}",
                         placement.partition(),
                         topic.name().name(),
                         each.describe(),
                         each.depth(),
-                        queueOf(each, placement).name());
+                        queue.name());
             }
         }
     }
