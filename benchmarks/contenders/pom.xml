@@ -17,7 +17,6 @@
         <module>artemis</module>
         <module>classic</module>
         <module>qpid</module>
-        <module>openmq</module>
         <module>kafka</module>
     </modules>
 

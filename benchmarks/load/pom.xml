@@ -24,11 +24,6 @@
             <artifactId>picocli</artifactId>
         </dependency>
         <dependency>
-            <!-- Reads the lines of results: JSON is YAML 1.2. -->
-            <groupId>org.snakeyaml</groupId>
-            <artifactId>snakeyaml-engine</artifactId>
-        </dependency>
-        <dependency>
             <!-- Its library is attached to the processes that are measured; see bench, option profile. -->
             <groupId>tools.profiler</groupId>
             <artifactId>async-profiler</artifactId>
@@ -46,6 +41,11 @@
         <dependency>
             <groupId>io.corduroy</groupId>
             <artifactId>corduroy-server</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.corduroy</groupId>
+            <artifactId>corduroy-harness</artifactId>
             <scope>test</scope>
         </dependency>
         <dependency>

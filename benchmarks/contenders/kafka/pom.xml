@@ -40,16 +40,5 @@
             <artifactId>kafka-clients</artifactId>
             <version>${kafka.version}</version>
         </dependency>
-        <dependency>
-            <groupId>io.corduroy</groupId>
-            <artifactId>corduroy-transport</artifactId>
-            <exclusions>
-                <!-- LocalPorts needs only the JDK. -->
-                <exclusion>
-                    <groupId>*</groupId>
-                    <artifactId>*</artifactId>
-                </exclusion>
-            </exclusions>
-        </dependency>
     </dependencies>
 </project>

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 
 /**
@@ -14,46 +13,35 @@ import java.util.Set;
  * the largest shows a stall. With {@code shares}, consumers select a fraction of the messages, and every scanned
  * message counts.
  */
-record Backlog(Provider provider, Workload workload, BenchCallbacks conductor) implements Load {
+record Backlog(Provider provider, Workload workload, BenchCallbacks bench) {
 
     private static final int REHEARSALS = 3;
     private static final int REHEARSED = 50_000;
 
-    @Override
-    public Result run() throws Exception {
+    Result run() throws Exception {
         if (workload.warmupMs() > 0) {
             warmUp();
             for (int i = 0; i < REHEARSALS; i++) {
                 rehearse();
             }
         }
-        return drain(workload, fill(workload), conductor);
+        return drain(workload, fill(workload), bench);
     }
 
     /** Runs a steady load, which leaves no messages behind. */
     private void warmUp() throws Exception {
-        Map<String, String> options = workload.asOptions();
-        options.putAll(Map.of(
-                "shape", "STEADY",
-                "shares", "0",
-                "drained", "0",
-                "warmup-ms", "0",
-                "measure-ms", Integer.toString(workload.warmupMs())));
-        requireRight(new SteadyLoad(provider, Workload.of(options), request -> "").run());
+        Workload steady = workload.with("shape=STEADY", "shares=0", "warmup-ms=0", "measure-ms=" + workload.warmupMs());
+        requireRight(new SteadyLoad(provider, steady, BenchCallbacks.NONE).run());
     }
 
     /** Fills and drains a smaller backlog, so that the JIT has compiled the drain path before the measurement. */
     private void rehearse() throws Exception {
-        Map<String, String> options = workload.asOptions();
-        options.put("messages", Integer.toString(Math.min(workload.messages(), REHEARSED)));
-        options.put("cold", "false");
-        Workload smaller = Workload.of(options);
+        Workload smaller = workload.with("messages=" + Math.min(workload.messages(), REHEARSED));
         List<BitSet> sent = fill(smaller);
-        requireRight(drain(smaller, sent, request -> ""));
+        requireRight(drain(smaller, sent, BenchCallbacks.NONE));
 
-        options.putAll(Map.of("shares", "0", "drained", "0"));
         long left = count(sent) - count(drained(smaller, sent));
-        Consumers others = new Consumers(provider, Workload.of(options));
+        Consumers others = new Consumers(provider, smaller.with("shares=0"));
         try (others) {
             others.start(Receiver.GAPS);
             others.await(left);
@@ -76,9 +64,6 @@ record Backlog(Provider provider, Workload workload, BenchCallbacks conductor) i
 
     private Result drain(Workload what, List<BitSet> sent, BenchCallbacks told) throws Exception {
         Verifier judge = new Verifier(what, drained(what, sent));
-        if (what.cold()) {
-            told.ask(BenchCallbacks.Request.DROP_CACHES);
-        }
         told.ask(BenchCallbacks.Request.BEGIN);
         long fromNs = System.nanoTime();
         Consumers inlets = new Consumers(provider, what);

@@ -1,47 +1,37 @@
 package io.corduroy.load;
 
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.PrintStream;
 
-/** The driver's interface to the benchmark process, which started it and controls the server. */
+/** The driver's interface to the benchmark process, which started it and controls the servers. */
 public interface BenchCallbacks {
+
+    /** Does nothing, as in a warm-up. */
+    BenchCallbacks NONE = (request, argument) -> {};
 
     /** A blocking request of the driver. */
     enum Request {
-        /** Asks for the next run. The response is {@code run} and extra options. Only the conductor ends a driver. */
-        NEXT,
-        /** Ends the warm-up and starts measuring both processes' resource use. */
+        /** Starts or resumes measuring the processes' resource use. */
         BEGIN,
-        /** Ends the measurement. */
+        /** Ends or suspends the measurement. */
         END,
-        /** Starts the server. The response is the start time, by {@link System#nanoTime()}. */
-        START_SERVER,
-        /** Kills the server with −9 and restarts it on the same data. */
+        /** Kills the first server with −9, restarts it on the same data and waits until it listens. */
         RESTART_SERVER,
-        /** Drops the page cache. The response is {@code false} if that is not permitted. */
-        DROP_CACHES;
-
-        private static final String PREFIX = "ask ";
-
-        /** Whether a line is this request. */
-        public boolean isLine(String line) {
-            return line.equals(PREFIX + name());
-        }
+        /** Calls Corduroy's HTTP API. The argument is a route, a space and a JSON object. */
+        ADMINISTER,
+        /** Shows the argument to the user. */
+        PRINT
     }
 
-    /** Blocks until the request is done and returns the response, which may be empty. */
-    String ask(Request request) throws IOException;
+    /** Blocks until the request is done. */
+    void ask(Request request, String argument) throws IOException;
 
-    /** Writes each request as a line and reads a line in response. */
-    static BenchCallbacks over(PrintStream out, BufferedReader in) {
-        return request -> {
-            out.println(Request.PREFIX + request);
-            String response = in.readLine();
-            if (response == null) {
-                throw new IOException("the bench did not respond to " + request);
-            }
-            return response;
-        };
+    /** The same for a request without an argument. */
+    default void ask(Request request) throws IOException {
+        ask(request, "");
+    }
+
+    /** Calls a route of Corduroy's HTTP API with the members of a JSON object. */
+    default void administer(String route, String members) throws IOException {
+        ask(Request.ADMINISTER, route + " {" + members + "}");
     }
 }

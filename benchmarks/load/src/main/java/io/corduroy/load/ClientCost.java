@@ -1,6 +1,7 @@
 package io.corduroy.load;
 
 import com.sun.management.ThreadMXBean;
+import io.corduroy.load.BenchCallbacks.Request;
 import jakarta.jms.BytesMessage;
 import jakarta.jms.Connection;
 import jakarta.jms.ConnectionFactory;
@@ -25,53 +26,46 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import org.HdrHistogram.Histogram;
 
 /**
  * Counts what a message costs any provider's client in a fresh JVM, on Linux. Blocking producers fill a new queue with
  * persistent messages; then AUTO_ACKNOWLEDGE listeners drain it. Each has its own connection.
  */
-public final class ClientCost {
-    private static final String USAGE =
-            "usage: ClientCost FACTORY_CLASS URL MESSAGES|SECONDSs PRODUCERS LISTENERS BODY_BYTES";
-
+final class ClientCost {
     private final ConnectionFactory factory;
+    private final Workload workload;
+    private final BenchCallbacks bench;
     private final int bodyBytes;
-    private final String queue = "cost-" + UUID.randomUUID();
+    private final String queue = "load.cost-" + UUID.randomUUID();
     private final List<Connection> connections = new ArrayList<>();
     private final ExecutorService threads = Executors.newCachedThreadPool();
 
-    private ClientCost(ConnectionFactory factory, int bodyBytes) {
+    ClientCost(ConnectionFactory factory, Workload workload, BenchCallbacks bench) {
         this.factory = factory;
-        this.bodyBytes = bodyBytes;
+        this.workload = workload;
+        this.bench = bench;
+        this.bodyBytes = workload.bodyBytes();
     }
 
-    /** The third argument limits the sending: {@code 100000} messages, or {@code 30s}. */
-    public static void main(String[] args) throws Exception {
-        if (args.length != 6) {
-            throw new IllegalArgumentException(USAGE);
-        }
-        ConnectionFactory factory = Class.forName(args[0])
-                .asSubclass(ConnectionFactory.class)
-                .getConstructor(String.class)
-                .newInstance(args[1]);
-        boolean timed = args[2].endsWith("s");
-        long limit = Long.parseLong(timed ? args[2].substring(0, args[2].length() - 1) : args[2]);
-        ClientCost cost = new ClientCost(factory, Integer.parseInt(args[5]));
+    /** Sends the workload's messages, or as many as its time allows. */
+    Result run() throws Exception {
         try {
-            long sent = cost.send(
-                    Integer.parseInt(args[3]),
-                    timed ? Long.MAX_VALUE : limit,
-                    timed ? TimeUnit.SECONDS.toNanos(limit) : Long.MAX_VALUE);
-            cost.receive(Integer.parseInt(args[4]), sent);
+            bench.ask(Request.BEGIN);
+            long startNs = System.nanoTime();
+            long sent = send(workload.producers(), workload.messages(), workload.measureMs() * 1_000_000L);
+            receive(workload.consumers(), sent);
+            double seconds = (System.nanoTime() - startNs) / 1e9;
+            bench.ask(Request.END);
             Usage total = Usage.whenCompiled();
-            System.out.printf(
-                    Locale.ROOT,
-                    "compiler: %d ms since the JVM started, %d ms of them in C2%n",
-                    (total.c1Ns + total.c2Ns) / 1_000_000,
-                    total.c2Ns / 1_000_000);
+            bench.ask(
+                    Request.PRINT,
+                    "compiler: " + (total.c1Ns + total.c2Ns) / 1_000_000 + " ms since the JVM started, "
+                            + total.c2Ns / 1_000_000 + " ms of them in C2");
+            return new Result(sent, seconds, 0, 0, 0, new Histogram(3));
         } finally {
-            cost.threads.shutdownNow();
-            for (Connection connection : cost.connections) {
+            threads.shutdownNow();
+            for (Connection connection : connections) {
                 connection.close();
             }
         }
@@ -140,19 +134,21 @@ public final class ClientCost {
         Usage after = Usage.now();
         Usage compiled = Usage.whenCompiled();
         double count = messages;
-        System.out.printf(
-                Locale.ROOT,
-                "%s: %d messages, %.0f/s; each %.0f bytes besides the body, %.2f wake-ups, %.2f writes, %.1f us of CPU"
-                        + " besides the compiler; C1 %d ms, C2 %d ms%n",
-                phase,
-                messages,
-                count * 1e9 / (after.timeNs - before.timeNs),
-                (after.bytes - before.bytes) / count - bodyBytes,
-                (after.wakeUps - before.wakeUps) / count,
-                (after.writes - before.writes) / count,
-                (after.otherNs - before.otherNs) / count / 1000,
-                (compiled.c1Ns - before.c1Ns) / 1_000_000,
-                (compiled.c2Ns - before.c2Ns) / 1_000_000);
+        bench.ask(
+                Request.PRINT,
+                String.format(
+                        Locale.ROOT,
+                        "%s: %d messages, %.0f/s; each %.0f bytes besides the body, %.2f wake-ups, %.2f writes, %.1f us of CPU"
+                                + " besides the compiler; C1 %d ms, C2 %d ms",
+                        phase,
+                        messages,
+                        count * 1e9 / (after.timeNs - before.timeNs),
+                        (after.bytes - before.bytes) / count - bodyBytes,
+                        (after.wakeUps - before.wakeUps) / count,
+                        (after.writes - before.writes) / count,
+                        (after.otherNs - before.otherNs) / count / 1000,
+                        (compiled.c1Ns - before.c1Ns) / 1_000_000,
+                        (compiled.c2Ns - before.c2Ns) / 1_000_000));
     }
 
     /**

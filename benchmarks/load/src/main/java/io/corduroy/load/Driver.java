@@ -2,108 +2,95 @@ package io.corduroy.load;
 
 import jakarta.jms.ConnectionFactory;
 import java.io.BufferedReader;
+import java.io.IOException;
 import java.io.InputStreamReader;
+import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-import java.util.LinkedHashMap;
-import java.util.List;
+import java.util.EnumMap;
 import java.util.Map;
+import java.util.concurrent.Callable;
 
 /**
- * The client process: runs a workload against one provider as often as its {@link BenchCallbacks} requests. They communicate
- * over standard input and output, and each run ends with a result line.
- *
- * <p>Arguments: the class of a connection factory or {@link Provider} whose constructor takes a URL; the URL; options
- * of {@link Workload} as {@code key=value}.
+ * The client process of every scenario. Each line of its input has the options of a {@link Workload}, separated by tabs. It runs the
+ * workload and prints the result. Meanwhile it prints the requests of {@link BenchCallbacks}, and reads an empty line after each.
  */
 public final class Driver {
 
-    /** The response that starts a run; options follow. */
-    public static final String RUN = "run";
+    /** Begins the line of a request, whose name and argument follow. */
+    public static final String ASK = "ask ";
 
-    /** The option that selects a {@link CallPattern} instead of the workload's shape. */
-    public static final String PATTERN = "pattern";
+    /** Begins the line of a result. */
+    public static final String RESULT = "result ";
 
-    /** The option for the length of the warm-up at a fixed rate. The benchmark applies it, and a driver ignores it. */
-    public static final String SETTLE = "settle-ms";
+    private final Provider provider;
+    private final Callable<Provider> separate;
+    private final BenchCallbacks bench;
+    private final StandingTurns standing = new StandingTurns();
+    private final Map<Neighbour, Neighbour.Activity> neighbours = new EnumMap<>(Neighbour.class);
 
-    private static final StandingTurns STANDING = new StandingTurns();
-
-    private Driver() {}
-
-    /** Runs workloads until the conductor requests no more. */
-    public static void main(String[] args) throws Exception {
-        exitOnFailure();
-        Provider provider = provider(args[0], args[1]);
-        Map<String, String> options = options(List.of(args).subList(2, args.length));
-        BenchCallbacks conductor = BenchCallbacks.over(
-                System.out, new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)));
-        for (String next = conductor.ask(BenchCallbacks.Request.NEXT);
-                next.startsWith(RUN);
-                next = conductor.ask(BenchCallbacks.Request.NEXT)) {
-            Map<String, String> all = new LinkedHashMap<>(options);
-            all.putAll(options(List.of(next.substring(RUN.length()).strip().split(" +"))));
-            String pattern = all.remove(PATTERN);
-            Load load = pattern == null
-                    ? load(provider, Workload.of(all), conductor)
-                    : new PatternLoad(
-                            (JmsProvider) provider, CallPattern.valueOf(pattern), Workload.of(all), conductor);
-            System.out.println(load.run().asLine());
-        }
-        System.exit(0); // a provider may have left threads running
+    /** @param separate creates a provider that shares no socket with the first */
+    Driver(Provider provider, Callable<Provider> separate, BenchCallbacks bench) {
+        this.provider = provider;
+        this.separate = separate;
+        this.bench = bench;
     }
 
-    /** A provider's threads would keep the process alive after an exception on this one. */
-    static void exitOnFailure() {
+    /** Takes the class of a connection factory or {@link Provider} whose constructor takes a URL, and the URL. */
+    public static void main(String[] args) throws Exception {
+        // A provider's threads would keep the process alive after an exception on this one.
         Thread.currentThread().setUncaughtExceptionHandler((thread, failure) -> {
             thread.getThreadGroup().uncaughtException(thread, failure);
             System.exit(1);
         });
-    }
-
-    /** The workload that these options, each {@code key=value}, give a driver. */
-    public static Workload workloadOf(List<String> words) {
-        Map<String, String> all = options(words);
-        all.remove(PATTERN);
-        return Workload.of(all);
-    }
-
-    private static Map<String, String> options(List<String> words) {
-        Map<String, String> options = new LinkedHashMap<>();
-        for (String option : words) {
-            int equals = option.indexOf('=');
-            if (equals > 0) {
-                options.put(option.substring(0, equals), option.substring(equals + 1));
+        PrintStream out = System.out;
+        BufferedReader in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+        String url = args[1];
+        // Equal factories of Corduroy share sockets.
+        String apart = url.startsWith("corduroy") ? url + (url.contains("?") ? "&" : "?") + "multiplex=false" : url;
+        Driver driver = new Driver(provider(args[0], url), () -> provider(args[0], apart), (request, argument) -> {
+            out.println(ASK + request + " " + argument);
+            if (in.readLine() == null) {
+                throw new IOException("the benchmark did not respond to " + request);
             }
+        });
+        for (String line = in.readLine(); line != null; line = in.readLine()) {
+            out.println(RESULT + driver.run(Workload.of(line.split("\t", -1))).asLine());
         }
-        options.remove(SETTLE);
-        return options;
+        System.exit(0); // a provider may have left threads running
     }
 
-    static Provider provider(String name, String url) throws ReflectiveOperationException {
+    private static Provider provider(String name, String url) throws ReflectiveOperationException {
         Object made = Class.forName(name).getConstructor(String.class).newInstance(url);
         return made instanceof Provider provider ? provider : new JmsProvider((ConnectionFactory) made);
     }
 
-    static Load load(Provider provider, Workload workload, BenchCallbacks conductor) {
+    Result run(Workload workload) throws Exception {
         return switch (workload.shape()) {
-            case STEADY -> new SteadyLoad(provider, workload, conductor);
-            case BACKLOG -> new Backlog(provider, workload, conductor);
-            case FIRST -> new FirstMessage(provider, workload, conductor);
-            case REQUESTS -> new Requests(factory(provider), workload, conductor);
-            case REPLAY -> new Replay(provider, workload, conductor);
-            case CORRELATION -> new Correlation(factory(provider), workload, conductor);
-            case ONE_CONNECTION -> new BusyConnection(factory(provider), workload, conductor);
-            case LARGE -> new LargeMessage(factory(provider), workload, conductor);
-            case SUBSCRIPTIONS, LIKE_SUBSCRIPTIONS, SELECTORS, GROUPS ->
-                () -> STANDING.turn(jms(provider), workload, conductor);
+            case STEADY -> new SteadyLoad(provider, workload, bench).run();
+            case BACKLOG -> new Backlog(provider, workload, bench).run();
+            case CLIENT_COST -> new ClientCost(jms().factory(), workload, bench).run();
+            case PATTERN -> new PatternLoad(jms(), workload.pattern(), workload, bench).run();
+            case FLOW -> {
+                Provider receiving = workload.sharing() == Workload.Sharing.NOTHING ? separate.call() : provider;
+                yield new FlowLoad(jms(), (JmsProvider) receiving, workload, bench).run();
+            }
+            case GRID -> new GridLoad(jms().factory(), workload, bench).run();
+            case NEIGHBOUR -> workload.neighbour().run(activityOf(workload.neighbour()), bench);
+            case SUBSCRIPTIONS, LIKE_SUBSCRIPTIONS, SELECTORS, GROUPS -> standing.turn(jms(), workload, bench);
+            case KAFKA_PRODUCE, KAFKA_CONSUME -> provider.runTool(workload, bench);
         };
     }
 
-    private static ConnectionFactory factory(Provider provider) {
-        return jms(provider).factory();
+    private Neighbour.Activity activityOf(Neighbour neighbour) throws Exception {
+        Neighbour.Activity activity = neighbours.get(neighbour);
+        if (activity == null) {
+            activity = neighbour.open(jms());
+            neighbours.put(neighbour, activity);
+        }
+        return activity;
     }
 
-    static JmsProvider jms(Provider provider) {
+    private JmsProvider jms() {
         if (provider instanceof JmsProvider jms) {
             return jms;
         }

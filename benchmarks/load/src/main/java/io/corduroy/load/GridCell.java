@@ -176,18 +176,10 @@ public record GridCell(
     }
 
     /** The same workload for a broker without partitions, bindings and these limits. Its application sees no difference. */
-    public GridCell forPeer() {
+    GridCell forPeer() {
+        Kind plain = kind == Kind.TOPIC ? kind : Kind.QUEUE;
         return new GridCell(
-                kind == Kind.TOPIC ? kind : Kind.QUEUE,
-                consumers,
-                activity,
-                selectors,
-                groups,
-                backlog,
-                sends,
-                senders,
-                Limits.NO_LIMIT,
-                event);
+                plain, consumers, activity, selectors, groups, backlog, sends, senders, Limits.NO_LIMIT, event);
     }
 
     /** How many messages are sent. A topic gets fewer, so that its subscriptions together hold about as many as a queue. */

@@ -13,7 +13,7 @@ import java.io.IOException;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Listeners on one connection, with one session or one each. */
+/** Listeners on one connection and session. */
 final class JmsLoadConsumer implements Provider.LoadConsumer, MessageListener {
 
     private final Workload workload;
@@ -31,11 +31,8 @@ final class JmsLoadConsumer implements Provider.LoadConsumer, MessageListener {
             connection.setClientID("load-" + number);
         }
         int mode = workload.acknowledgeEvery() == 0 ? Session.AUTO_ACKNOWLEDGE : Session.CLIENT_ACKNOWLEDGE;
-        Session session = null;
+        Session session = connection.createSession(false, mode);
         for (int destination : workload.destinationsOfConsumer(number)) {
-            if (session == null || workload.sessionEach()) {
-                session = connection.createSession(false, mode);
-            }
             consumer(session, workload.destinationName(destination), number).setMessageListener(this);
         }
     }
@@ -45,9 +42,6 @@ final class JmsLoadConsumer implements Provider.LoadConsumer, MessageListener {
             return session.createConsumer(
                     session.createQueue(name),
                     workload.shares() == 0 ? null : JmsProvider.SHARE + " = " + JmsProvider.WANTED);
-        }
-        if (workload.destination() == Workload.Kind.STREAM) {
-            return session.createConsumer(session.createTopic(name + "?stream.start=earliest"));
         }
         Topic topic = session.createTopic(name);
         return workload.destination() == Workload.Kind.TOPIC
@@ -67,10 +61,7 @@ final class JmsLoadConsumer implements Provider.LoadConsumer, MessageListener {
             if (workload.workMs() > 0) {
                 Thread.sleep(workload.workMs());
             }
-            Letter letter = JmsProvider.letter(received);
-            synchronized (this) { // sessions run concurrently
-                arrivals.arrived(letter, received.getJMSRedelivered());
-            }
+            arrivals.arrived(JmsProvider.letter(received), received.getJMSRedelivered());
             if (workload.acknowledgeEvery() > 0) {
                 last = ++unacknowledged == workload.acknowledgeEvery() ? null : received;
                 if (last == null) {

@@ -6,36 +6,27 @@ import java.nio.ByteBuffer;
  * The header at the start of every message body.
  *
  * <pre>
- *   u32 producer   u64 number, from 0 without gaps   u64 due time, in ns   u8 1 if resent   padding
+ *   u32 producer   u64 number, from 0 without gaps   u64 due time, in ns   padding
  * </pre>
  *
  * @param dueNs the send time by this machine's clock; at a fixed rate the scheduled time, so that a provider's pause
  *     counts for every message it delays (coordinated omission)
- * @param again whether it is resent after an unknown outcome, so that a duplicate is not the provider's fault
  */
-public record Letter(int producer, long number, long dueNs, boolean again) {
+public record Letter(int producer, long number, long dueNs) {
 
     /** The minimum body size. */
-    public static final int HEADER_BYTES = 21;
-
-    Letter(int producer, long number, long dueNs) {
-        this(producer, number, dueNs, false);
-    }
-
-    Letter sentAgain() {
-        return new Letter(producer, number, dueNs, true);
-    }
+    public static final int HEADER_BYTES = 20;
 
     /** A body of that many bytes. */
     public byte[] body(int bytes) {
         byte[] body = new byte[bytes];
-        ByteBuffer.wrap(body).putInt(producer).putLong(number).putLong(dueNs).put((byte) (again ? 1 : 0));
+        ByteBuffer.wrap(body).putInt(producer).putLong(number).putLong(dueNs);
         return body;
     }
 
     /** Reads the beginning of a body. */
     public static Letter of(byte[] body) {
         ByteBuffer in = ByteBuffer.wrap(body);
-        return new Letter(in.getInt(), in.getLong(), in.getLong(), in.get() == 1);
+        return new Letter(in.getInt(), in.getLong(), in.getLong());
     }
 }

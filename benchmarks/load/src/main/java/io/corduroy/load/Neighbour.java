@@ -1,30 +1,31 @@
 package io.corduroy.load;
 
-import java.io.BufferedReader;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
-import java.util.EnumMap;
 import java.util.Locale;
-import java.util.Map;
-import java.util.concurrent.Callable;
+import java.util.concurrent.FutureTask;
+import org.HdrHistogram.Histogram;
 
 /** Another application, which uses a destination of its own at a fixed rate while the latency of the main load is measured. */
 public enum Neighbour {
-    DOCUMENTS(10 << 20, 1, 2, "sends and receives two messages of 10 MiB a second"),
-    BATCHES(1 << 10, 5_000, 1, "sends and receives a transaction of 5,000 messages each second"),
-    BACKLOG(4 << 10, 100, 50, "adds 20 MB a second to a backlog"),
-    BROWSER(4 << 10, 0, 1, "searches a backlog of 100,000 messages with a selector each second"),
-    SUBSCRIPTIONS(
-            2_000, "publishes a burst of 2,000 messages each second to 1,000 subscriptions with equality selectors"),
-    LIKE_SUBSCRIPTIONS(
-            2_000, "publishes a burst of 2,000 messages each second to 1,000 subscriptions with LIKE selectors"),
-    SELECTORS(
-            2_000, "adds 2,000 messages each second to a backlog of 500,000, and 500 selective consumers take as many"),
-    GROUPS(500, "adds 500 messages each second to a backlog of 500,000 in groups, and takes as many with 1% rollbacks"),
-    EXPIRY(1_000, "publishes 1,000 messages each second, which expire for 50 offline subscribers");
-
-    /** Begins each line of the process. */
-    public static final String RESPONSE = "neighbour ";
+    /** No other application. */
+    NONE(0, 0, 0),
+    /** Sends and receives two messages of 10 MiB a second. */
+    DOCUMENTS(10 << 20, 1, 2),
+    /** Sends and receives a transaction of 5,000 messages each second. */
+    BATCHES(1 << 10, 5_000, 1),
+    /** Adds 20 MB a second to a backlog. */
+    BACKLOG(4 << 10, 100, 50),
+    /** Searches a backlog of 100,000 messages with a selector each second. */
+    BROWSER(4 << 10, 0, 1),
+    /** Publishes a burst of 2,000 messages each second to 1,000 subscriptions with equality selectors. */
+    SUBSCRIPTIONS(0, 2_000, 1),
+    /** The same with {@code LIKE} selectors. */
+    LIKE_SUBSCRIPTIONS(0, 2_000, 1),
+    /** Adds 2,000 messages each second to a backlog of 500,000, and 500 selective consumers take as many. */
+    SELECTORS(0, 2_000, 1),
+    /** Adds 500 messages each second to a backlog of 500,000 in groups, and takes as many with 1% rollbacks. */
+    GROUPS(0, 500, 1),
+    /** Publishes 1,000 messages each second, which expire for 50 offline subscribers. */
+    EXPIRY(0, 1_000, 1);
 
     private static final int BROWSED_MESSAGES = 100_000;
     private static final int OFFLINE_SUBSCRIBERS = 50;
@@ -32,17 +33,11 @@ public enum Neighbour {
     private final int bodyBytes;
     private final int perStep;
     private final int stepsPerSecond;
-    private final String description;
 
-    Neighbour(int bodyBytes, int perStep, int stepsPerSecond, String description) {
+    Neighbour(int bodyBytes, int perStep, int stepsPerSecond) {
         this.bodyBytes = bodyBytes;
         this.perStep = perStep;
         this.stepsPerSecond = stepsPerSecond;
-        this.description = description;
-    }
-
-    Neighbour(int perStep, String description) {
-        this(0, perStep, 1, description);
     }
 
     /** What a neighbour keeps from turn to turn. */
@@ -56,44 +51,9 @@ public enum Neighbour {
         default void verify() throws Exception {}
     }
 
-    /** Whether it uses selectors, groups or expiry. */
-    public boolean isDispatch() {
-        return bodyBytes == 0;
-    }
-
-    /** The scenario that runs beside it. */
-    public String scenario() {
-        return "beside-" + name().toLowerCase(Locale.ROOT).replace('_', '-');
-    }
-
-    /** What it does. */
-    public String description() {
-        return description;
-    }
-
-    /** Takes the arguments of {@link Driver}. A line of input names a neighbour to start, and the next one stops it. */
-    public static void main(String[] args) throws Exception {
-        Driver.exitOnFailure();
-        JmsProvider provider = Driver.jms(Driver.provider(args[0], args[1]));
-        BufferedReader input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
-        Map<Neighbour, Activity> activities = new EnumMap<>(Neighbour.class);
-        for (String name = input.readLine(); name != null; name = input.readLine()) {
-            Neighbour neighbour = valueOf(name);
-            Activity activity = activities.get(neighbour);
-            if (activity == null) {
-                activity = neighbour.open(provider);
-                activities.put(neighbour, activity);
-            }
-            System.out.println(RESPONSE + "started");
-            double share = neighbour.run(activity, input::ready);
-            input.readLine();
-            System.out.println(RESPONSE + "reached " + Math.round(100 * share) + "% of its rate");
-        }
-        System.exit(0); // a provider may have left threads running
-    }
-
-    private Activity open(JmsProvider provider) throws Exception {
+    Activity open(JmsProvider provider) throws Exception {
         return switch (this) {
+            case NONE -> throw new IllegalArgumentException("the workload names no neighbour");
             case DOCUMENTS, BATCHES -> new QueueActivity(provider.factory(), queue(), bodyBytes).consuming(perStep);
             case BACKLOG -> new QueueActivity(provider.factory(), queue(), bodyBytes);
             case BROWSER -> new QueueActivity(provider.factory(), queue(), bodyBytes).browsing(BROWSED_MESSAGES);
@@ -105,18 +65,14 @@ public enum Neighbour {
     }
 
     private String queue() {
-        return "load." + scenario();
+        return "load.beside-" + name().toLowerCase(Locale.ROOT);
     }
 
     private Activity standing(JmsProvider provider, int consumers) throws Exception {
         StandingLoad load = StandingTurns.open(
                 provider,
-                Workload.of(Map.of(
-                        "shape", name(),
-                        "consumers", Integer.toString(consumers),
-                        "shares", "8",
-                        "messages", "500000",
-                        "body-bytes", "100")));
+                Workload.of(
+                        "shape=" + name(), "consumers=" + consumers, "shares=8", "messages=500000", "body-bytes=100"));
         load.topUp();
         return messages -> {
             if (!load.step(messages).isRight()) {
@@ -125,18 +81,29 @@ public enum Neighbour {
         };
     }
 
-    /** Returns the share of its rate that it has reached, once its consumer has caught up. */
-    private double run(Activity activity, Callable<Boolean> ends) throws Exception {
+    /** Runs until the benchmark responds to {@link BenchCallbacks.Request#END}. The result counts steps. */
+    Result run(Activity activity, BenchCallbacks bench) throws Exception {
+        FutureTask<Boolean> end = new FutureTask<>(() -> {
+            bench.ask(BenchCallbacks.Request.END);
+            return true;
+        });
+        new Thread(end, "end").start();
         long startNs = System.nanoTime();
         SendSchedule schedule = new SendSchedule(startNs, stepsPerSecond, 0, 1);
         int steps = 0;
         do {
             activity.step(perStep);
             schedule.await(++steps);
-        } while (!ends.call());
+        } while (!end.isDone());
+        end.get();
         activity.catchUp(steps);
-        double share = steps * 1e9 / stepsPerSecond / (System.nanoTime() - startNs);
+        double seconds = (System.nanoTime() - startNs) / 1e9;
         activity.verify();
-        return share;
+        return new Result(steps, seconds, 0, 0, 0, new Histogram(3));
+    }
+
+    /** The share of its rate that it has reached in a turn. */
+    public double shareOfRate(Result result) {
+        return result.perSecond() / stepsPerSecond;
     }
 }

@@ -6,17 +6,16 @@ import jakarta.jms.Connection;
  * Measures a {@link CallPattern}. A pass has a fixed number of operations, so that it can prepare its backlog and leave
  * its queues empty. The warm-up passes find the number that fills the measured time.
  */
-record PatternLoad(JmsProvider provider, CallPattern pattern, Workload workload, BenchCallbacks bench) implements Load {
+record PatternLoad(JmsProvider provider, CallPattern pattern, Workload workload, BenchCallbacks bench) {
     private static final int MIN_OPERATIONS = 20;
     private static final int MAX_OPERATIONS = 20_000;
     private static final int MAX_GROWTH = 10;
 
-    @Override
-    public Result run() throws Exception {
+    Result run() throws Exception {
         int operations = MIN_OPERATIONS;
         double leftMs = workload.warmupMs();
         while (true) {
-            Result warmUp = pass(operations, request -> "");
+            Result warmUp = pass(operations, BenchCallbacks.NONE);
             if (!warmUp.isRight()) {
                 return warmUp;
             }

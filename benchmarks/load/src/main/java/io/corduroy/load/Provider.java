@@ -40,4 +40,9 @@ public interface Provider {
 
     /** Connects and subscribes a consumer. */
     LoadConsumer inlet(Workload workload, int number, Arrivals arrivals) throws Exception;
+
+    /** Runs a workload with the provider's own performance tools. */
+    default Result runTool(Workload workload, BenchCallbacks bench) throws Exception {
+        throw new IllegalArgumentException("this provider has no tool for " + workload.shape());
+    }
 }

@@ -41,7 +41,7 @@ final class Receiver implements Provider.Arrivals {
     @Override
     public void arrived(Letter letter, boolean redelivered) {
         long nowNs = System.nanoTime();
-        receipts.add(letter, redelivered || letter.again());
+        receipts.add(letter, redelivered);
         if (fromNs == GAPS) {
             latencies.recordValue(lastNs == 0 ? 0 : Math.max(0, nowNs - lastNs));
         } else if (letter.dueNs() >= fromNs) {

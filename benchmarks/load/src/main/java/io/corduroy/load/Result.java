@@ -2,8 +2,8 @@ package io.corduroy.load;
 
 import java.nio.ByteBuffer;
 import java.util.Base64;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import java.util.zip.DataFormatException;
 import org.HdrHistogram.Histogram;
 
@@ -11,6 +11,7 @@ import org.HdrHistogram.Histogram;
  * The result of one run.
  *
  * @param received the measured messages over all consumers
+ * @param sent the sends in the same time, if the load counts them apart; otherwise 0
  * @param seconds from the first to the last of them
  * @param lost confirmed and not received
  * @param duplicates received again without being marked
@@ -20,6 +21,7 @@ import org.HdrHistogram.Histogram;
  */
 public record Result(
         long received,
+        long sent,
         double seconds,
         long lost,
         long duplicates,
@@ -27,42 +29,37 @@ public record Result(
         Histogram latencies,
         Histogram sends) {
 
-    Result(long received, double seconds, long lost, long duplicates, long disordered, Histogram latencies) {
-        this(received, seconds, lost, duplicates, disordered, latencies, new Histogram(3));
+    /** The result of a load that neither times nor counts its sends. */
+    public Result(long received, double seconds, long lost, long duplicates, long disordered, Histogram latencies) {
+        this(received, 0, seconds, lost, duplicates, disordered, latencies, new Histogram(3));
     }
 
     Result withSends(Histogram timed) {
-        return new Result(received, seconds, lost, duplicates, disordered, latencies, timed);
+        return new Result(received, sent, seconds, lost, duplicates, disordered, latencies, timed);
     }
 
-    /** This pass followed by another. */
-    Result plus(Result next) {
-        Histogram both = new Histogram(3);
-        both.add(latencies);
-        both.add(next.latencies);
-        return new Result(
-                received + next.received,
-                seconds + next.seconds,
-                lost + next.lost,
-                duplicates + next.duplicates,
-                disordered + next.disordered,
-                both);
+    Result withSent(long count) {
+        return new Result(received, count, seconds, lost, duplicates, disordered, latencies, sends);
     }
 
     /** This result together with that of another process in the same period. */
     public Result beside(Result other) {
-        Result sum = plus(other);
-        Histogram timed = new Histogram(3);
-        timed.add(sends);
-        timed.add(other.sends);
         return new Result(
-                sum.received,
+                received + other.received,
+                sent + other.sent,
                 Math.max(seconds, other.seconds),
-                sum.lost,
-                sum.duplicates,
-                sum.disordered,
-                sum.latencies,
-                timed);
+                lost + other.lost,
+                duplicates + other.duplicates,
+                disordered + other.disordered,
+                sum(latencies, other.latencies),
+                sum(sends, other.sends));
+    }
+
+    private static Histogram sum(Histogram one, Histogram other) {
+        Histogram both = new Histogram(3);
+        both.add(one);
+        both.add(other);
+        return both;
     }
 
     /** Messages per second. */
@@ -75,11 +72,16 @@ public record Result(
         return lost == 0 && duplicates == 0 && disordered == 0;
     }
 
+    /** What has not come once and in order, in words. */
+    public String faults() {
+        return "lost " + lost + ", duplicates " + duplicates + ", out of order " + disordered;
+    }
+
     /** Encodes the result as one line for the benchmark process. */
     String asLine() {
-        return "received=" + received + " seconds=" + seconds + " lost=" + lost + " duplicates=" + duplicates
-                + " disordered=" + disordered + " latencies="
-                + encode(latencies) + " sends=" + encode(sends);
+        return Stream.of(received, sent, seconds, lost, duplicates, disordered, encode(latencies), encode(sends))
+                .map(String::valueOf)
+                .collect(Collectors.joining(" "));
     }
 
     private static String encode(Histogram histogram) {
@@ -90,28 +92,24 @@ public record Result(
         return Base64.getEncoder().withoutPadding().encodeToString(bytes);
     }
 
-    private static Histogram decode(Map<String, String> values, String key) throws DataFormatException {
+    private static Histogram decode(String text) throws DataFormatException {
         return Histogram.decodeFromCompressedByteBuffer(
-                ByteBuffer.wrap(Base64.getDecoder().decode(values.get(key))), 0);
+                ByteBuffer.wrap(Base64.getDecoder().decode(text)), 0);
     }
 
     /** Reads what {@link #asLine} has written. */
     public static Result ofLine(String line) {
-        Map<String, String> values = new LinkedHashMap<>();
-        for (String word : line.trim().split(" ", -1)) {
-            int equals = word.indexOf('=');
-            values.put(word.substring(0, equals), word.substring(equals + 1));
-        }
+        String[] words = line.split(" ", -1);
         try {
             return new Result(
-                    Long.parseLong(values.get("received")),
-                    Double.parseDouble(values.get("seconds")),
-                    Long.parseLong(values.get("lost")),
-                    Long.parseLong(values.get("duplicates")),
-                    Long.parseLong(values.get("disordered")),
-                    decode(values, "latencies"),
-                    // A driver from an older checkout does not time sends.
-                    values.containsKey("sends") ? decode(values, "sends") : new Histogram(3));
+                    Long.parseLong(words[0]),
+                    Long.parseLong(words[1]),
+                    Double.parseDouble(words[2]),
+                    Long.parseLong(words[3]),
+                    Long.parseLong(words[4]),
+                    Long.parseLong(words[5]),
+                    decode(words[6]),
+                    decode(words[7]));
         } catch (DataFormatException e) {
             throw new IllegalArgumentException("no result: " + line, e);
         }

@@ -49,7 +49,7 @@ final class Sender implements Runnable {
             for (long dueNs = pace.await(0);
                     next < messages && !span.isOver(dueNs, lastNs);
                     dueNs = pace.await(next - first)) {
-                send(outlet, new Letter(number, next, dueNs));
+                outlet.send(new Letter(number, next, dueNs));
                 if (dueNs >= span.fromNs()) {
                     sends.recordValue(Math.max(0, System.nanoTime() - dueNs));
                 }
@@ -70,32 +70,8 @@ final class Sender implements Runnable {
     private long saturate(Provider.LoadProducer outlet) throws Exception {
         long count = 0;
         for (long nowNs = System.nanoTime(); nowNs < span.fromNs(); nowNs = System.nanoTime()) {
-            send(outlet, new Letter(number, count++, nowNs));
+            outlet.send(new Letter(number, count++, nowNs));
         }
         return count;
     }
-
-    /** Retries a failed send, as an application would, if the workload kills the server. */
-    private void send(Provider.LoadProducer outlet, Letter letter) throws Exception {
-        if (workload.killAfterMs() == 0) {
-            outlet.send(letter);
-            return;
-        }
-        Letter attempt = letter;
-        for (int tries = 0; ; tries++) {
-            try {
-                outlet.send(attempt);
-                return;
-            } catch (InterruptedException e) {
-                throw e;
-            } catch (Exception e) {
-                if (tries == MOST_TRIES) {
-                    throw e;
-                }
-                attempt = letter.sentAgain();
-            }
-        }
-    }
-
-    private static final int MOST_TRIES = 1_000;
 }

@@ -4,13 +4,12 @@ import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
 
 /** Sends and receives concurrently, and measures the messages due after the warm-up. */
-record SteadyLoad(Provider provider, Workload workload, BenchCallbacks conductor) implements Load {
+record SteadyLoad(Provider provider, Workload workload, BenchCallbacks bench) {
 
     /** The time to connect, for each producer. */
     private static final long LEAD_NS = TimeUnit.MILLISECONDS.toNanos(15);
 
-    @Override
-    public Result run() throws Exception {
+    Result run() throws Exception {
         Consumers inlets = new Consumers(provider, workload);
         SendPeriod span;
         Verifier judge;
@@ -20,20 +19,16 @@ record SteadyLoad(Provider provider, Workload workload, BenchCallbacks conductor
             inlets.start(span.fromNs());
             Producers outlets = new Producers(provider, workload, span, Long.MAX_VALUE);
             SendSchedule.awaitNs(span.fromNs());
-            conductor.ask(BenchCallbacks.Request.BEGIN);
-            if (workload.killAfterMs() > 0) {
-                SendSchedule.awaitNs(span.fromNs() + TimeUnit.MILLISECONDS.toNanos(workload.killAfterMs()));
-                conductor.ask(BenchCallbacks.Request.RESTART_SERVER);
-            }
+            bench.ask(BenchCallbacks.Request.BEGIN);
             judge = new Verifier(workload, outlets.awaitConfirmed());
             sends = outlets.sends();
             if (workload.consumers() == 0) {
                 double seconds = (System.nanoTime() - span.fromNs()) / 1e9;
-                conductor.ask(BenchCallbacks.Request.END);
-                return new Result(sends.getTotalCount(), seconds, 0, 0, 0, sends, sends);
+                bench.ask(BenchCallbacks.Request.END);
+                return new Result(sends.getTotalCount(), seconds, 0, 0, 0, sends).withSends(sends);
             }
             inlets.await(judge.arrivals());
-            conductor.ask(BenchCallbacks.Request.END);
+            bench.ask(BenchCallbacks.Request.END);
         }
         for (Receiver receiver : inlets.receivers()) { // into the log that the servers write to
             receiver.delays()

@@ -1,17 +1,23 @@
 package io.corduroy.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.client.CorduroyXAConnectionFactory;
+import io.corduroy.harness.Await;
+import jakarta.jms.BytesMessage;
 import jakarta.jms.Connection;
+import jakarta.jms.ConnectionFactory;
+import jakarta.jms.MessageConsumer;
+import jakarta.jms.MessageListener;
+import jakarta.jms.Session;
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
-import java.util.HashMap;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -33,13 +39,16 @@ class DriverTest {
     }
 
     private Result run(String options) throws Exception {
-        Map<String, String> all = new HashMap<>(Map.of("warmup-ms", "50", "measure-ms", "200"));
-        for (String option : options.split(" ", -1)) {
-            all.put(option.substring(0, option.indexOf('=')), option.substring(option.indexOf('=') + 1));
+        return run(options, new CorduroyConnectionFactory(url()), BenchCallbacks.NONE);
+    }
+
+    private static Result run(String options, ConnectionFactory factory, BenchCallbacks bench) throws Exception {
+        JmsProvider provider = new JmsProvider(factory);
+        try (Connection keepsTheBroker = factory.createConnection()) {
+            keepsTheBroker.start();
+            return new Driver(provider, () -> provider, bench)
+                    .run(Workload.of("warmup-ms=50", "measure-ms=200").with(options.split(" ", -1)));
         }
-        String url = url();
-        return Driver.load(new JmsProvider(new CorduroyConnectionFactory(url)), Workload.of(all), request -> "")
-                .run();
     }
 
     @ParameterizedTest
@@ -53,16 +62,14 @@ class DriverTest {
                 "persistent=false",
                 "rate=500",
                 "consumers=0",
-                "shape=CORRELATION messages=1500",
                 "producers=2 consumers=4 destinations=8",
                 "destination=TOPIC consumers=3",
                 "destination=DURABLE consumers=3",
                 "body-bytes=100000",
                 "shape=BACKLOG messages=1000 style=WINDOW window=64",
-                "shape=BACKLOG messages=200 destinations=20 producers=4 drained=2 cold=true",
+                "shape=BACKLOG messages=200 destinations=20 producers=4",
                 "shape=BACKLOG messages=1000 shares=100 style=WINDOW window=64",
-                "shape=REQUESTS producers=2 persistent=false",
-                "shape=LARGE body-bytes=3000000"
+                "shape=CLIENT_COST messages=100 producers=2 consumers=2"
             })
     @Tag("full")
     void everyWorkloadComesThroughWhole(String options) throws Exception {
@@ -84,23 +91,77 @@ class DriverTest {
     @ParameterizedTest
     @EnumSource
     void everyCallPatternComesThroughWhole(CallPattern pattern) throws Exception {
-        CorduroyXAConnectionFactory factory = new CorduroyXAConnectionFactory(url());
-        Workload workload = Workload.of(Map.of("warmup-ms", "0", "measure-ms", "1"));
-        try (Connection keepsTheBroker = factory.createConnection()) {
-            keepsTheBroker.start();
+        Result result = run(
+                "warmup-ms=0 measure-ms=1 shape=PATTERN pattern=" + pattern,
+                new CorduroyXAConnectionFactory(url()),
+                BenchCallbacks.NONE);
 
-            Result result = new PatternLoad(new JmsProvider(factory), pattern, workload, request -> "").run();
+        assertThat(result.latencies().getTotalCount()).isPositive().isEqualTo(result.received());
+        assertThat(result.isRight()).as(result.asLine()).isTrue();
+    }
 
-            assertThat(result.latencies().getTotalCount()).isPositive().isEqualTo(result.received());
-            assertThat(result.isRight()).as(result.asLine()).isTrue();
-        }
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "queue/30/most_offline/like/10/deep/small_commits/own_connections/no_limit/join",
+                "topic/30/one_idle/one_selector/0/no_backlog/delayed/shared_connection/no_limit/join"
+            })
+    void aCellOfTheGridAccountsForEveryDelivery(String cell) throws Exception {
+        Result result = run("shape=GRID peer=true messages=60 cell=" + cell);
+
+        assertThat(result.isRight()).as(result.faults()).isTrue();
+    }
+
+    @Test
+    void aCellOfTheGridCountsALossAndADuplicate() throws Exception {
+        String cell = "queue/1/all_busy/no_selector/0/shallow/blocking/own_connections/no_limit/no_event";
+
+        Result result =
+                run("shape=GRID peer=true messages=60 cell=" + cell, faulty(new AtomicInteger()), BenchCallbacks.NONE);
+
+        assertThat(result.faults()).isEqualTo("lost 1, duplicates 1, out of order 0");
+    }
+
+    @Test
+    void aFlowCountsALossAndADuplicate() throws Exception {
+        AtomicInteger deliveries = new AtomicInteger();
+
+        Result result = run("shape=FLOW rate=500", faulty(deliveries), (request, argument) -> {
+            if (request == BenchCallbacks.Request.BEGIN) {
+                Await.until("the faulty deliveries", () -> deliveries.get() > 3);
+            }
+        });
+
+        assertThat(result.faults()).isEqualTo("lost 1, duplicates 1, out of order 0");
+    }
+
+    /** A factory whose listeners miss the second delivery, and get the third twice. */
+    private ConnectionFactory faulty(AtomicInteger deliveries) {
+        return faulty(ConnectionFactory.class, new CorduroyConnectionFactory(url()), deliveries);
+    }
+
+    private static <T> T faulty(Class<T> type, Object real, AtomicInteger deliveries) {
+        return type.cast(Proxy.newProxyInstance(
+                type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
+                    int number = type == MessageListener.class ? deliveries.incrementAndGet() : 0;
+                    if (method.getName().equals("setMessageListener")) {
+                        arguments[0] = faulty(MessageListener.class, arguments[0], deliveries);
+                    } else if (number == 3) {
+                        method.invoke(real, arguments);
+                        ((BytesMessage) arguments[0]).reset();
+                    }
+                    Object made = number == 2 ? null : method.invoke(real, arguments);
+                    return Set.of(Connection.class, Session.class, MessageConsumer.class)
+                                    .contains(method.getReturnType())
+                            ? faulty(method.getReturnType(), Objects.requireNonNull(made), deliveries)
+                            : made;
+                }));
     }
 
     @ParameterizedTest
     @EnumSource(names = {"SUBSCRIPTIONS", "LIKE_SUBSCRIPTIONS", "SELECTORS", "GROUPS"})
     void aStandingLoadGoesOnFromStepToStep(Workload.Shape shape) throws Exception {
-        Workload workload =
-                Workload.of(Map.of("shape", shape.name(), "consumers", "12", "shares", "4", "messages", "300"));
+        Workload workload = Workload.of("shape=" + shape, "consumers=12", "shares=4", "messages=300");
         JmsProvider provider = new JmsProvider(new CorduroyConnectionFactory(url() + "&prefetch=4"));
         try (StandingLoad load = StandingTurns.open(provider, workload)) {
             for (int step = 0; step < 3; step++) {
@@ -113,33 +174,6 @@ class DriverTest {
     }
 
     @Test
-    void aStreamIsReplayed() throws Exception {
-        String url = url() + "&node.destinations.defaults.stream=true";
-        Workload workload = Workload.of(Map.of(
-                "shape",
-                "REPLAY",
-                "destination",
-                "STREAM",
-                "messages",
-                "1000",
-                "style",
-                "WINDOW",
-                "window",
-                "64",
-                "warmup-ms",
-                "0",
-                "measure-ms",
-                "50"));
-
-        Result result = Driver.load(new JmsProvider(new CorduroyConnectionFactory(url)), workload, request -> "")
-                .run();
-
-        assertThat(result.received()).isPositive();
-        assertThat(result.received() % 1_000).as("whole passes").isZero();
-        assertThat(result.isRight()).as(result.asLine()).isTrue();
-    }
-
-    @Test
     void leavesNothingForTheNextRun() throws Exception {
         run("acknowledge-every=1000000");
 
@@ -148,10 +182,9 @@ class DriverTest {
         assertThat(result.isRight()).as(result.asLine()).isTrue();
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"rate=5 measure-ms=1", "shape=REQUESTS measure-ms=1 warmup-ms=0"})
-    void aProviderThatIsSlowerThanTheMeasurementIsMeasuredAllTheSame(String options) throws Exception {
-        assertThat(run(options).received()).isPositive();
+    @Test
+    void aProviderThatIsSlowerThanTheMeasurementIsMeasuredAllTheSame() throws Exception {
+        assertThat(run("rate=5 measure-ms=1").received()).isPositive();
     }
 
     @Test
@@ -171,38 +204,15 @@ class DriverTest {
     }
 
     @Test
-    void theFirstMessageIsTimedFromWhenTheServerStarted() throws Exception {
-        String url = url();
-        long startedNs = System.nanoTime() - TimeUnit.SECONDS.toNanos(2);
+    void theRestartOfTheServerIsNotMeasured() throws Exception {
+        List<BenchCallbacks.Request> asked = new ArrayList<>();
 
-        Result result = Driver.load(
-                        new JmsProvider(new CorduroyConnectionFactory(url)),
-                        Workload.of(Map.of("shape", "FIRST")),
-                        request -> Long.toString(startedNs))
-                .run();
+        run(
+                "shape=GRID peer=true messages=10 cell=queue/1/all_busy/no_selector/0/shallow/blocking/own_connections/no_limit/restart",
+                new CorduroyConnectionFactory(url()),
+                (request, argument) -> asked.add(request));
 
-        assertThat(result.seconds()).isGreaterThanOrEqualTo(2);
-    }
-
-    @Test
-    void theDriverReportsTheMeasurementAndTheKill() throws Exception {
-        List<BenchCallbacks.Request> asked = new CopyOnWriteArrayList<>();
-        String url = url();
-
-        Driver.load(
-                        new JmsProvider(new CorduroyConnectionFactory(url)),
-                        Workload.of(Map.of("warmup-ms", "50", "measure-ms", "100", "kill-after-ms", "20")),
-                        request -> {
-                            asked.add(request);
-                            return "";
-                        })
-                .run();
-
-        assertThat(asked)
-                .containsExactly(
-                        BenchCallbacks.Request.BEGIN,
-                        BenchCallbacks.Request.RESTART_SERVER,
-                        BenchCallbacks.Request.END);
+        assertThat(asked).map(Enum::name).containsExactly("BEGIN", "END", "RESTART_SERVER", "BEGIN", "END");
     }
 
     @Test
@@ -212,14 +222,5 @@ class DriverTest {
         Result read = Result.ofLine(result.asLine());
 
         assertThat(read).isEqualTo(result);
-    }
-
-    @Test
-    void whatIsNoOptionIsSaid() {
-        assertThatThrownBy(() -> Workload.of(Map.of("producer", "2")))
-                .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("producer;")
-                .hasMessageContaining("producers");
-        assertThatThrownBy(() -> Workload.of(Map.of("body-bytes", "3"))).hasMessageContaining("21 bytes");
     }
 }

@@ -1,21 +1,13 @@
 package io.corduroy.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.load.GridCell.Kind;
 import io.corduroy.load.GridCell.Limits;
-import io.corduroy.load.GridDriver.Phase;
-import jakarta.jms.Connection;
-import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
 class GridTest {
@@ -50,24 +42,5 @@ class GridTest {
                         () -> GridCell.named("queue/31/all_busy/like/10/deep/blocking/own_connections/no_limit/join"))
                 .hasMessageContaining("part 2")
                 .hasMessageContaining("[1, 30, 300, 3000]");
-    }
-
-    /** The driver fails unless each message arrives as often as the cell says. */
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "queue/30/most_offline/like/10/deep/small_commits/own_connections/no_limit/join",
-                "topic/30/one_idle/one_selector/0/no_backlog/delayed/shared_connection/no_limit/join"
-            })
-    void accountsForEveryDelivery(String cell, @TempDir Path directory) throws Exception {
-        CorduroyConnectionFactory factory = new CorduroyConnectionFactory(
-                "corduroy:embedded:" + directory + "?node.keep-open=false&node.log.segment-size=8MiB");
-        try (Connection keepsBroker = factory.createConnection()) {
-            keepsBroker.start();
-            for (Phase phase : Phase.values()) {
-                assertThatCode(() -> new GridDriver(factory, GridCell.named(cell), 60, "grid").run(phase))
-                        .doesNotThrowAnyException();
-            }
-        }
     }
 }

@@ -4,13 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.BitSet;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class VerifierTest {
 
-    private static final Workload QUEUE = Workload.of(Map.of("consumers", "2"));
-    private static final Workload TOPIC = Workload.of(Map.of("consumers", "2", "destination", "TOPIC"));
+    private static final Workload QUEUE = Workload.of("consumers=2");
+    private static final Workload TOPIC = Workload.of("consumers=2", "destination=TOPIC");
 
     private final Receiver one = new Receiver(QUEUE);
     private final Receiver other = new Receiver(QUEUE);
@@ -45,15 +44,5 @@ class VerifierTest {
         other.arrived(new Letter(0, 1, 0), true);
 
         assertThat(judge(QUEUE, 2).duplicates()).isEqualTo(1);
-    }
-
-    @Test
-    void whatTheProducerHasSentAgainMayComeTwice() {
-        one.arrived(new Letter(0, 0, 0), false);
-        one.arrived(new Letter(0, 0, 0).sentAgain(), false);
-        one.arrived(new Letter(0, 1, 0).sentAgain(), false);
-        one.arrived(new Letter(0, 1, 0), false);
-
-        assertThat(judge(QUEUE, 2).isRight()).isTrue();
     }
 }

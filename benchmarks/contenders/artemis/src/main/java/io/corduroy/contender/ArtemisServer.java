@@ -21,7 +21,7 @@ import org.apache.activemq.artemis.core.server.embedded.EmbeddedActiveMQ;
  * Starts Apache Artemis with the settings that its {@code create} command would choose: the journal buffer timeout is
  * this disk's time for a synchronous block write.
  *
- * <p>Arguments: directory, port, NIO or ASYNCIO, FSYNC or OS; for a replicated pair also PRIMARY or BACKUP and the
+ * <p>Arguments: directory, port, FSYNC or OS, NIO or ASYNCIO; for a replicated pair also PRIMARY or BACKUP and the
  * other server's port. With {@code -Dcontender.amqp=true} the port speaks AMQP. {@code -Dcontender.expiryScanMs}
  * sets the interval of its search for expired messages; 0 turns that off.
  */
@@ -38,13 +38,13 @@ public final class ArtemisServer {
     /** Runs until it is killed. */
     public static void main(String[] args) throws Exception {
         Path directory = Path.of(args[0]);
-        JournalType journal = JournalType.valueOf(args[2]);
+        JournalType journal = JournalType.valueOf(args[3]);
         if (journal == JournalType.ASYNCIO && !AIOSequentialFileFactory.isSupported()) {
             // Artemis would silently fall back to NIO.
             throw new IOException(
                     "libaio cannot be loaded: install it (libaio1 or libaio on most systems), on Linux x86-64");
         }
-        boolean synced = args[3].equals("FSYNC");
+        boolean synced = args[2].equals("FSYNC");
         Configuration config = new ConfigurationImpl()
                 .setName("contender")
                 .setSecurityEnabled(false)

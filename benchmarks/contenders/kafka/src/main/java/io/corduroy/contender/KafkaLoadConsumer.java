@@ -10,7 +10,6 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.KafkaShareConsumer;
-import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 /** A consumer and the thread that polls it. Records of a share group are acknowledged by the next poll, which is the default. */
@@ -36,9 +35,7 @@ final class KafkaLoadConsumer implements Provider.LoadConsumer, Runnable {
         if (workload.destination() == Workload.Kind.QUEUE) {
             settings.put("group.id", KafkaProvider.SHARE_GROUP);
         } else {
-            if (workload.destination() != Workload.Kind.STREAM) {
-                settings.put("group.id", "subscription-" + number);
-            }
+            settings.put("group.id", "subscription-" + number);
             settings.put("auto.offset.reset", "earliest");
         }
     }
@@ -74,13 +71,7 @@ final class KafkaLoadConsumer implements Provider.LoadConsumer, Runnable {
     private void subscribe() {
         try (KafkaConsumer<byte[], byte[]> consumer =
                 new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
-            if (workload.destination() == Workload.Kind.STREAM) {
-                consumer.assign(topics.stream()
-                        .map(topic -> new TopicPartition(topic, 0))
-                        .toList());
-            } else {
-                consumer.subscribe(topics);
-            }
+            consumer.subscribe(topics);
             while (!closed) {
                 take(consumer.poll(POLL));
             }

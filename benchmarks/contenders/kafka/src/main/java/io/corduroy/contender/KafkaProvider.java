@@ -1,6 +1,8 @@
 package io.corduroy.contender;
 
+import io.corduroy.load.BenchCallbacks;
 import io.corduroy.load.Provider;
+import io.corduroy.load.Result;
 import io.corduroy.load.Workload;
 import java.util.HashMap;
 import java.util.List;
@@ -43,6 +45,11 @@ public final class KafkaProvider implements Provider {
     public LoadConsumer inlet(Workload workload, int number, Arrivals arrivals) throws Exception {
         create(workload);
         return new KafkaLoadConsumer(settings(), workload, number, arrivals);
+    }
+
+    @Override
+    public Result runTool(Workload workload, BenchCallbacks bench) throws Exception {
+        return new PerformanceTools(servers, workload, bench).run();
     }
 
     private Map<String, Object> settings() {

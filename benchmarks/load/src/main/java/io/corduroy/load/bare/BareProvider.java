@@ -32,8 +32,7 @@ public final class BareProvider implements Provider {
                 && workload.consumers() <= 1
                 && workload.bodyBytes() <= BareServer.MAX_BODY_BYTES
                 && workload.largeEvery() == 0
-                && workload.workMs() == 0
-                && workload.killAfterMs() == 0;
+                && workload.workMs() == 0;
     }
 
     @Override

@@ -36,10 +36,10 @@ final class BareReplication {
     private BareReplication() {}
 
     /** Returns a line with the percentiles. */
-    static String measure(Delays delays) throws IOException, InterruptedException {
+    static String measure(Delays delays, Path directory) throws IOException, InterruptedException {
         Histogram latencies = new Histogram(3);
         ExecutorService threads = Executors.newFixedThreadPool(2);
-        Path path = Files.createTempFile(delays.directory(), "replica-", "");
+        Path path = Files.createTempFile(directory, "replica-", "");
         try (FileChannel file = FileChannel.open(path, StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE);
                 ServerSocket leader = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 ServerSocket follower = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
@@ -68,8 +68,7 @@ final class BareReplication {
         }
         return String.format(
                 Locale.ROOT,
-                "%-27s  p50 %,8d µs  p99 %,8d µs",
-                "bare replication",
+                "bare replication  p50 %,8d µs  p99 %,8d µs",
                 latencies.getValueAtPercentile(50) / 1_000,
                 latencies.getValueAtPercentile(99) / 1_000);
     }

@@ -1,16 +1,20 @@
 package io.corduroy.load.bench;
 
+import io.corduroy.load.report.Report;
 import java.io.IOException;
-import java.io.PrintStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Optional;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.ArgGroup;
@@ -35,7 +39,7 @@ public final class Bench implements Callable<Integer> {
     @Parameters(
             arity = "1..*",
             paramLabel = "SCENARIO",
-            description = "Scenarios to run, one or more of: ${SCENARIOS}. NAME:KEY=VALUE sets a workload option.")
+            description = "Scenarios to run, one or more of: ${SCENARIOS}. NAME:KEY=VALUE sets an option.")
     private List<String> scenarios = List.of();
 
     @Option(
@@ -43,9 +47,12 @@ public final class Bench implements Callable<Integer> {
             split = ",",
             paramLabel = "NAME",
             description =
-                    "Providers to run; the first is compared with the others (default: ${DEFAULT-VALUE}). NAME@DIRECTORY runs one from"
-                            + " another checkout.")
+                    "Providers to run, of: ${CONTENDERS}. The first is compared with the others (default: ${DEFAULT-VALUE})."
+                            + " NAME:KEY=VALUE sets an option, and NAME@DIRECTORY takes Corduroy from another checkout.")
     private List<String> contenders = List.of("corduroy", "artemis-nio");
+
+    @Option(names = "--only", paramLabel = "REGEX", description = "Run only the scenarios whose names contain a match.")
+    private Pattern only = Pattern.compile("");
 
     @Option(names = "--rounds", paramLabel = "N", description = "Number of rounds (default: ${DEFAULT-VALUE}).")
     private int rounds = 5;
@@ -53,7 +60,8 @@ public final class Bench implements Callable<Integer> {
     @Option(
             names = "--option",
             paramLabel = "KEY=VALUE",
-            description = "Workload option that overrides the scenario's, such as body-bytes=100 or measure-ms=30000.")
+            description =
+                    "Option that overrides those of every scenario and contender, such as body-bytes=100 or measure-ms=30000.")
     private List<String> options = new ArrayList<>();
 
     @Option(
@@ -69,12 +77,6 @@ public final class Bench implements Callable<Integer> {
             paramLabel = "DIR",
             description = "Directory for server data and results, on the disk to measure (default: ${DEFAULT-VALUE}).")
     private Path directory = Path.of("target", "bench");
-
-    @Option(
-            names = "--classpaths",
-            paramLabel = "DIR",
-            description = "Directory of the built contender modules (default: ${DEFAULT-VALUE}).")
-    private Path classPaths = Path.of("benchmarks", "contenders");
 
     @Option(
             names = "--fsync-ms",
@@ -133,13 +135,18 @@ public final class Bench implements Callable<Integer> {
         String url = "";
     }
 
-    private final PrintStream out = System.out;
-    private final long startNs = System.nanoTime();
-    private TimeLeft timeLeft = new TimeLeft(0);
+    /** A scenario with the plans of the contenders that support it, by name. */
+    record Step(Scenario scenario, Map<String, Plan> plans) {
+        Plan first() {
+            return plans.values().iterator().next();
+        }
+    }
 
     /** Runs the command line. */
     public static void main(String[] args) {
+        Locale.setDefault(Locale.ROOT);
         System.setProperty("SCENARIOS", Scenario.names());
+        System.setProperty("CONTENDERS", Contender.names());
         System.exit(new CommandLine(new Bench())
                 .setExecutionExceptionHandler((e, command, parsed) -> {
                     command.getErr().println("bench: " + e.getMessage());
@@ -149,148 +156,132 @@ public final class Bench implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() throws IOException, InterruptedException {
+    public Integer call() throws Exception {
+        List<Step> steps = steps();
+        if (unbound || !ChildProcess.canPin()) {
+            System.out.println("server and client are not pinned to CPUs");
+        }
+        Report report = new Report(Files.createDirectories(directory), System.out);
+        boolean timesLatency =
+                steps.stream().anyMatch(step -> step.first().workload().ratePerSecond() > 0);
+        Map<String, RunningContender> running = new LinkedHashMap<>();
+        Comparison.Context context = new Comparison.Context(
+                rounds,
+                directory,
+                timesLatency ? DriverCompilation.options(directory) : List.of(),
+                running,
+                report,
+                new TimeLeft(plannedMs(steps)));
+        List<String> failed = new ArrayList<>();
+        try {
+            Plan previous = steps.get(0).first();
+            for (Step step : steps) {
+                if (!reuse && !step.first().continues(previous)) {
+                    stop(running);
+                }
+                previous = step.first();
+                if (!compare(step, context)) {
+                    failed.add(step.scenario.name());
+                }
+            }
+        } finally {
+            stop(running);
+        }
+        report.finish();
+        System.out.printf("%d of %d scenarios failed%n", failed.size(), steps.size());
+        failed.forEach(name -> System.out.println("  " + name));
+        return failed.isEmpty() ? 0 : 1;
+    }
+
+    private boolean compare(Step step, Comparison.Context context) throws Exception {
+        Comparison comparison = new Comparison(step.scenario.name(), step.plans, context);
+        boolean passes = step.scenario.method().run(comparison);
+        if (profile && !comparison.results().runs().isEmpty()) {
+            comparison.profile();
+        }
+        context.report().add(comparison.results());
+        return passes && comparison.isRight();
+    }
+
+    /** Checks all names and options before anything starts. */
+    List<Step> steps() {
         List<Contender> all =
                 new ArrayList<>(contenders.stream().map(Contender::named).toList());
         if (broker != null) {
-            if (fsyncMs > 0 || stallMs > 0 || networkMs > 0) {
-                throw new IllegalArgumentException(
-                        "--fsync-ms, --stall-ms and --network-ms cannot delay a running broker");
-            }
-            all.add(Contender.external(broker.jars, broker.factory, broker.url));
+            all.add(Contender.running(broker.jars, broker.factory, broker.url));
         }
-        if (unbound) {
-            ChildProcess.unbind();
+        if (all.stream().map(Contender::name).distinct().count() < all.size()) {
+            throw new IllegalArgumentException("two contenders have the same name: "
+                    + all.stream().map(Contender::name).toList());
         }
-        if (!ChildProcess.canPin()) {
-            out.println("server and client are not pinned to CPUs");
+        List<Step> steps = scenarios.stream()
+                .flatMap(name -> Scenario.named(name).stream())
+                .filter(scenario -> only.matcher(scenario.name()).find())
+                .map(scenario -> new Step(scenario, plans(scenario, all)))
+                .filter(step -> !step.plans.isEmpty())
+                .toList();
+        if (steps.isEmpty()) {
+            throw new IllegalArgumentException("no scenario is left to run");
         }
-        Delays delays = new Delays(fsyncMs, stallMs, networkMs, directory);
-        if ((fsyncMs > 0 || stallMs > 0) && contenders.contains("artemis-aio")) {
-            throw new IllegalArgumentException(
-                    "--fsync-ms and --stall-ms do not delay the writes of artemis-aio; use artemis-nio");
-        }
-        delays.prepare();
-        boolean right = true;
-        List<List<Scenario>> groups =
-                reuse ? List.of(Scenario.sharingProcesses(scenarios)) : Scenario.groups(scenarios);
-        boolean timesLatency = groups.stream().flatMap(List::stream).anyMatch(s -> s.hasRate() || s.needsHalfRate());
-        List<String> driverVm = timesLatency ? DriverCompilation.options(directory) : List.of();
-        BenchSettings round = new BenchSettings(classPaths, directory, vm, driverVm, options, delays);
-        timeLeft = new TimeLeft(groups.stream()
-                .flatMap(List::stream)
-                .mapToLong(each -> plannedMs(round, each, all))
-                .sum());
-        for (List<Scenario> group : groups) {
-            try (ScenarioRunner runner = new ScenarioRunner(round, this::failed)) {
-                for (Scenario named : group) {
-                    right &=
-                            compare(round, runner, named.needsHalfRate() ? named.at(halfRate(round, all)) : named, all);
+        Map<String, Setup> shared = new HashMap<>();
+        for (Step step : steps) {
+            step.plans.forEach((contender, plan) -> {
+                if (reuse
+                        && !plan.fresh()
+                        && !shared.computeIfAbsent(contender, first -> plan.setup())
+                                .equals(plan.setup())) {
+                    throw new IllegalArgumentException(
+                            "--reuse: " + step.scenario.name() + " needs other processes than the scenarios before it");
                 }
-            }
+            });
         }
-        return right ? 0 : 1;
+        return steps;
     }
 
-    private long plannedMs(BenchSettings round, Scenario scenario, List<Contender> all) {
-        return all.stream()
-                .filter(each -> each.can(scenario))
-                .mapToLong(each -> ScenarioRunner.warmUpMs(round, scenario, each)
-                        + rounds * ScenarioRunner.turnMs(round, scenario, each))
+    private Map<String, Plan> plans(Scenario scenario, List<Contender> all) {
+        Map<String, Plan> plans = new LinkedHashMap<>();
+        for (Contender contender : all) {
+            List<String> words = new ArrayList<>();
+            vm.forEach(option -> words.add("vm=" + option));
+            words.addAll(scenario.options());
+            words.addAll(contender.options());
+            words.addAll(options);
+            new TreeMap<>(Map.of("fsync-ms", fsyncMs, "stall-ms", stallMs, "network-ms", networkMs))
+                    .forEach((key, ms) -> {
+                        if (ms != 0) {
+                            words.add(key + "=" + ms);
+                        }
+                    });
+            if (unbound) {
+                words.add("pinned=false");
+            }
+            Plan plan = Plan.of(words);
+            if (plan.isSupported()) {
+                plans.put(contender.name(), plan);
+            } else {
+                System.out.printf("%-20s %s does not support this scenario%n", scenario.name(), contender.name());
+            }
+        }
+        return plans;
+    }
+
+    /** 0 if a scenario has a method of its own, whose length is unknown. */
+    private long plannedMs(List<Step> steps) {
+        if (!steps.stream().allMatch(step -> step.scenario.method().equals(Method.ROUNDS))) {
+            return 0;
+        }
+        return steps.stream()
+                .flatMap(step -> step.plans.values().stream())
+                .flatMap(plan ->
+                        Stream.concat(plan.warmUps().stream(), Collections.nCopies(rounds, plan.turn()).stream()))
+                .mapToLong(TimeLeft::lengthMs)
                 .sum();
     }
 
-    private void announce(Scenario scenario, String step) {
-        out.printf("%-20s %s; %s%n", scenario.name(), step, timeLeft.text((System.nanoTime() - startNs) / 1_000_000));
-    }
-
-    /** Prints a scenario's table, and returns whether every message arrived once and in order. */
-    private boolean compare(BenchSettings round, ScenarioRunner runner, Scenario scenario, List<Contender> all)
-            throws IOException, InterruptedException {
-        List<Contender> able = new ArrayList<>();
-        for (Contender contender : all) {
-            if (contender.can(scenario)) {
-                able.add(contender);
-                announce(scenario, "preparing " + contender.name());
-                runner.warmUp(scenario, contender);
-                timeLeft.onDone(ScenarioRunner.warmUpMs(round, scenario, contender));
-            } else {
-                out.printf("%-20s         %-14s does not support this scenario%n", scenario.name(), contender.name());
-            }
+    private static void stop(Map<String, RunningContender> running) throws IOException {
+        for (RunningContender each : running.values()) {
+            each.close();
         }
-        boolean right = true;
-        List<Measurement> measured = new ArrayList<>();
-        for (int number = 1; number <= rounds; number++) {
-            announce(scenario, "round " + number + " of " + rounds);
-            for (Contender contender : able) {
-                Optional<Measurement> one = runner.measure(scenario, contender, number);
-                timeLeft.onDone(ScenarioRunner.turnMs(round, scenario, contender));
-                one.ifPresent(measured::add);
-                one.ifPresent(this::report);
-                right &= one.isPresent() && one.get().result().isRight();
-            }
-            if (networkMs > 0) {
-                out.printf("%-20s round %d  %s%n", scenario.name(), number, BareReplication.measure(round.delays()));
-            }
-        }
-        if (profile && !scenario.driverStarts() && able.contains(all.get(0))) {
-            runner.profile(scenario, all.get(0));
-        }
-        out.printf(
-                "%n%s, median of %d rounds:%n%s%n",
-                scenario.name(),
-                rounds,
-                new Comparison(measured).table(all.stream().map(Contender::name).toList()));
-        return right;
-    }
-
-    /** Reports a failure. The other contenders are still measured. */
-    private void failed(Scenario scenario, Contender contender, int round, IOException why) {
-        out.printf("%-20s round %d  %-14s FAILED: %s%n", scenario.name(), round, contender.name(), why.getMessage());
-    }
-
-    /** Half the maximum throughput of the fastest other contender. */
-    private int halfRate(BenchSettings round, List<Contender> all) throws IOException, InterruptedException {
-        double most = 0;
-        for (Contender contender : all.subList(Math.min(1, all.size() - 1), all.size())) {
-            most = Math.max(
-                    most, round.run(Scenario.maximum(), contender, 0).result().perSecond());
-        }
-        return Math.max(1, (int) (most / 2));
-    }
-
-    private void report(Measurement one) {
-        out.printf(
-                "%-20s round %d  %-14s %,10.0f/s  p50 %,8.0f µs  p99 %,8.0f µs%s%s%n",
-                one.scenario(),
-                one.round(),
-                one.contender(),
-                one.result().perSecond(),
-                one.p(50),
-                one.p(99),
-                one.isSaturated() ? "  SATURATED: " + one.offered() + "/s were offered" : "",
-                one.result().isRight()
-                        ? ""
-                        : "  WRONG: lost " + one.result().lost() + ", duplicates "
-                                + one.result().duplicates() + ", out of order "
-                                + one.result().disordered());
-        out.println("    " + one.settings());
-        try {
-            Files.createDirectories(directory);
-            Files.writeString(
-                    directory.resolve("results.jsonl"),
-                    one.asJson() + "\n",
-                    StandardOpenOption.CREATE,
-                    StandardOpenOption.APPEND);
-            try (PrintStream histogram = new PrintStream(
-                    directory
-                            .resolve(one.scenario() + "-" + one.contender() + "-" + one.round() + ".hgrm")
-                            .toFile(),
-                    StandardCharsets.UTF_8)) {
-                one.result().latencies().outputPercentileDistribution(histogram, 1_000.0);
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        running.clear();
     }
 }

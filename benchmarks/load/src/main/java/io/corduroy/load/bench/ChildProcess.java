@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -25,8 +26,6 @@ final class ChildProcess implements AutoCloseable {
         Runtime.getRuntime().addShutdownHook(new Thread(() -> ALIVE.forEach(Process::destroyForcibly), "end-children"));
     }
 
-    private static volatile boolean pins = true;
-
     private final Process process;
     private final BufferedReader output;
 
@@ -35,14 +34,18 @@ final class ChildProcess implements AutoCloseable {
         this.output = process.inputReader(StandardCharsets.UTF_8);
     }
 
-    /** Lets all processes use all processors from now on. */
-    static void unbind() {
-        pins = false;
+    static boolean canPin() {
+        return Files.isExecutable(TASKSET) && Runtime.getRuntime().availableProcessors() > 1;
     }
 
-    /** Whether pinning is available and enabled. */
-    static boolean canPin() {
-        return pins && Files.isExecutable(TASKSET) && Runtime.getRuntime().availableProcessors() > 1;
+    /** Runs a command that must succeed, and returns its output. */
+    static String output(List<String> command) throws IOException {
+        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        if (process.onExit().join().exitValue() != 0) {
+            throw new IOException(String.join(" ", command) + " failed: " + output);
+        }
+        return output;
     }
 
     /**
@@ -50,12 +53,12 @@ final class ChildProcess implements AutoCloseable {
      *
      * @param vm the JVM options
      */
-    static List<String> java(List<String> vm, List<Path> classPath) {
+    static List<String> java(List<String> vm, String classPath) {
         List<String> line = new ArrayList<>();
         line.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         line.addAll(vm);
         line.add("-cp");
-        line.add(String.join(":", classPath.stream().map(Path::toString).toList()));
+        line.add(classPath);
         return line;
     }
 
@@ -66,9 +69,10 @@ final class ChildProcess implements AutoCloseable {
      * @param command the command line
      * @param log receives standard error, and standard output unless that is read
      */
-    static ChildProcess start(int processor, List<String> command, Path log, boolean read) throws IOException {
+    static ChildProcess start(boolean pinned, int processor, List<String> command, Path log, boolean read)
+            throws IOException {
         List<String> line = new ArrayList<>();
-        if (canPin()) {
+        if (pinned && canPin()) {
             line.addAll(List.of(TASKSET.toString(), "-c", Integer.toString(processor)));
         }
         line.addAll(command);
@@ -103,36 +107,30 @@ final class ChildProcess implements AutoCloseable {
         process.getOutputStream().flush();
     }
 
+    /** The next line of its output; empty once that has ended. */
+    Optional<String> readLine() throws IOException {
+        return Optional.ofNullable(output.readLine());
+    }
+
+    /** Sends a signal, such as {@code STOP}, unless it has ended. */
+    void signal(String name) throws IOException {
+        if (isAlive()) {
+            output(List.of("sh", "-c", "kill -s " + name + " " + pid()));
+        }
+    }
+
+    /** Asks it to end, without waiting. */
+    void terminate() {
+        process.destroy();
+    }
+
     /** Kills it with −9. */
-    void kill() throws InterruptedException {
-        process.destroyForcibly().waitFor();
+    void kill() {
+        process.destroyForcibly().onExit().join();
     }
 
     boolean isAlive() {
         return process.isAlive();
-    }
-
-    /** Handles each line of output as it arrives. */
-    interface Lines {
-        void line(String line) throws IOException, InterruptedException;
-    }
-
-    /**
-     * Passes output lines to the handler until one has the prefix.
-     *
-     * @return that line; if the process ends first, its last line or the empty string
-     */
-    String awaitLine(String beginning, Lines lines) throws IOException, InterruptedException {
-        String last = "";
-        for (String line = output.readLine(); line != null; line = output.readLine()) {
-            if (line.startsWith(beginning)) {
-                return line;
-            }
-            lines.line(line);
-            last = line;
-        }
-        process.waitFor();
-        return last;
     }
 
     @Override

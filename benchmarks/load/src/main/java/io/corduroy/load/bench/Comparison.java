@@ -1,108 +1,215 @@
 package io.corduroy.load.bench;
 
-import io.corduroy.load.report.Median;
+import io.corduroy.load.Result;
+import io.corduroy.load.Workload;
+import io.corduroy.load.report.Report;
+import io.corduroy.load.report.Results;
+import io.corduroy.load.report.Run;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import java.util.function.ToDoubleFunction;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 
-/** The result table of a scenario: medians over rounds, and medians of per-round ratios, which cancel machine noise. */
+/** One scenario on the contenders that support it. A contender that fails is stopped and left out, and the others go on. */
 final class Comparison {
+    private final String name;
+    private final Map<String, Plan> plans;
+    private final Context context;
+    private final List<String> contenders;
+    private final List<Run> runs = new ArrayList<>();
+    private boolean right = true;
 
-    private final List<Measurement> all;
+    /**
+     * What all comparisons of a benchmark share.
+     *
+     * @param directory for the servers' data and logs
+     * @param driverVm further JVM options of the measured drivers
+     * @param running the contenders whose processes are up, by name
+     */
+    record Context(
+            int rounds,
+            Path directory,
+            List<String> driverVm,
+            Map<String, RunningContender> running,
+            Report report,
+            TimeLeft timeLeft) {}
 
-    Comparison(List<Measurement> all) {
-        this.all = List.copyOf(all);
+    /** @param plans by contender; the first is compared with the others */
+    Comparison(String scenario, Map<String, Plan> plans, Context context) {
+        this.plans = plans;
+        this.context = context;
+        contenders = new ArrayList<>(plans.keySet());
+        name = scenario + plan(first()).setup().delays().suffix();
     }
 
-    /** One line per contender. Ratios compare the first with each other one: by p99 at a fixed rate, and otherwise by throughput. */
-    String table(List<String> contenders) {
-        boolean atRate = all.stream().anyMatch(m -> m.offered() > 0);
-        ToDoubleFunction<Measurement> compared =
-                m -> atRate ? m.p(99) : m.result().perSecond();
-        StringBuilder table = new StringBuilder(String.format(
-                "%-14s %12s %9s %9s %9s %9s %9s %10s %10s %10s %10s %10s %10s %9s %11s%n",
-                "",
-                "messages/s",
-                "p50 µs",
-                "p99 µs",
-                "p99.9 µs",
-                "send p50",
-                "send p99",
-                "CPU µs/msg",
-                "leader CPU",
-                "client CPU",
-                "waits/msg",
-                "fsyncs/msg",
-                "bytes/msg",
-                "RSS MiB",
-                atRate ? "p99 ratio" : "rate ratio"));
-        for (String contender : contenders) {
-            table.append(String.format(
-                    Locale.ROOT,
-                    "%-14s %,12.0f %,9.0f %,9.0f %,9.0f %,9.0f %,9.0f %10.1f %10.1f %10.1f %10.2f %10s %10s %,9.0f %11s%n",
-                    contender,
-                    median(contender, m -> m.result().perSecond()),
-                    median(contender, m -> m.p(50)),
-                    median(contender, m -> m.p(99)),
-                    median(contender, m -> m.p(99.9)),
-                    median(contender, m -> m.send(50)),
-                    median(contender, m -> m.send(99)),
-                    median(contender, m -> perMessage(m, m.server().cpuMs() * 1_000)),
-                    median(contender, m -> perMessage(m, m.server().firstCpuMs() * 1_000)),
-                    median(contender, m -> perMessage(m, m.driver().cpuMs() * 1_000)),
-                    median(contender, m -> perMessage(m, m.server().waits())),
-                    fsyncs(contender),
-                    written(contender),
-                    median(contender, m -> m.server().residentKib() / 1024.0),
-                    contender.equals(contenders.get(0))
-                            ? ""
-                            : String.format(Locale.ROOT, "%.2f ×", ratio(contenders.get(0), contender, compared))));
+    int rounds() {
+        return context.rounds();
+    }
+
+    Path directory() {
+        return context.directory();
+    }
+
+    String first() {
+        return plans.keySet().iterator().next();
+    }
+
+    /** Those that have not failed. */
+    List<String> contenders() {
+        return List.copyOf(contenders);
+    }
+
+    /** Those of them, besides the first, whose server is Corduroy. */
+    List<String> otherBuilds() {
+        return contenders.stream()
+                .filter(each -> !each.equals(first()) && !plan(each).workload().peer())
+                .toList();
+    }
+
+    Plan plan(String contender) {
+        return Objects.requireNonNull(plans.get(contender));
+    }
+
+    Results results() {
+        return new Results(name, runs);
+    }
+
+    /** Whether no contender has failed, and every message has arrived once and in order. */
+    boolean isRight() {
+        return right;
+    }
+
+    void warmUp() throws IOException, InterruptedException {
+        for (String contender : contenders()) {
+            print("preparing " + contender + context.timeLeft().text());
+            for (Workload workload : plan(contender).warmUps()) {
+                turn(contender, workload);
+            }
         }
-        return table.toString();
     }
 
-    private static double perMessage(Measurement one, long sum) {
-        return (double) sum / Math.max(1, one.result().received());
+    /** Measures a turn of each contender. */
+    void round(int round) throws IOException, InterruptedException {
+        print("round " + round + context.timeLeft().text());
+        for (String contender : contenders()) {
+            measure(contender, round);
+        }
     }
 
-    private String fsyncs(String contender) {
-        return orUnknown(
-                "%.3f",
-                of(contender).stream()
-                        .flatMap(m -> m.calls().stream().map(calls -> perMessage(m, calls.fsyncs())))
-                        .mapToDouble(Double::doubleValue)
-                        .toArray());
+    void measure(String contender, int round) throws IOException, InterruptedException {
+        Optional<Run> run = whileOthersPause(contender, round, Optional.empty());
+        if (run.isPresent()) {
+            runs.add(run.get());
+            context.report().add(run.get());
+        }
     }
 
-    private String written(String contender) {
-        return orUnknown(
-                "%,.0f",
-                of(contender).stream()
-                        .flatMapToDouble(m -> m.writtenBytes().stream().mapToDouble(bytes -> perMessage(m, bytes)))
-                        .toArray());
+    /** Takes a turn that does not count; empty if the contender has failed. */
+    Optional<Result> turn(String contender, Workload workload) throws IOException, InterruptedException {
+        Optional<Result> result =
+                attempt(contender, 0, workload, Optional.empty()).map(Run::result);
+        result.filter(each -> !each.isRight())
+                .ifPresent(each -> print(contender + " WRONG outside the rounds: " + each.faults()));
+        return result;
     }
 
-    private static String orUnknown(String format, double[] counted) {
-        return counted.length == 0 ? "?" : String.format(Locale.ROOT, format, Median.of(counted));
+    /** Takes a further turn of the first contender under the profiler. */
+    void profile() throws IOException, InterruptedException {
+        whileOthersPause(first(), 0, Optional.of(Profiler.of(directory(), Report.fileName(name + "-" + first()))));
     }
 
-    /** The median ratio of the first contender's value to the second's. */
-    private double ratio(String first, String second, ToDoubleFunction<Measurement> metric) {
-        return Median.of(of(first).stream()
-                .mapToDouble(mine -> of(second).stream()
-                        .filter(theirs -> theirs.round() == mine.round())
-                        .mapToDouble(theirs -> metric.applyAsDouble(mine) / metric.applyAsDouble(theirs))
-                        .findFirst()
-                        .orElse(Double.NaN))
-                .filter(ratio -> !Double.isNaN(ratio))
-                .toArray());
+    /** Prints the least latency that a delayed network allows. */
+    void timeBareReplication(int round) throws IOException, InterruptedException {
+        Delays delays = plan(first()).setup().delays();
+        if (delays.roundTripMs() > 0) {
+            print("round " + round + "  " + BareReplication.measure(delays, directory()));
+        }
     }
 
-    private List<Measurement> of(String contender) {
-        return all.stream().filter(m -> m.contender().equals(contender)).toList();
+    /** Prints and returns whether a limit is met. */
+    boolean verdict(boolean passes, String reason) {
+        print((passes ? "passed: " : "FAILED: ") + reason);
+        return passes;
     }
 
-    private double median(String contender, ToDoubleFunction<Measurement> metric) {
-        return Median.of(of(contender).stream().mapToDouble(metric).toArray());
+    void print(String text) {
+        System.out.printf("%-20s %s%n", name, text);
+    }
+
+    boolean isRunning(String contender) {
+        RunningContender running = context.running().get(contender);
+        return running != null
+                && running.servers().setup().equals(plan(contender).setup());
+    }
+
+    /** The processes that the contender has kept from earlier turns, or else new ones. */
+    RunningContender running(String contender) throws IOException, InterruptedException {
+        if (!isRunning(contender)) {
+            stop(contender);
+            context.running().put(contender, start(contender, 0));
+        }
+        return Objects.requireNonNull(context.running().get(contender));
+    }
+
+    private RunningContender start(String contender, int round) throws IOException, InterruptedException {
+        return RunningContender.start(
+                new Servers(plan(contender).setup(), directory(), name + "-" + contender + "-" + round),
+                context.driverVm());
+    }
+
+    private void stop(String contender) throws IOException {
+        RunningContender running = context.running().remove(contender);
+        if (running != null) {
+            running.close();
+        }
+    }
+
+    private Optional<Run> whileOthersPause(String contender, int round, Optional<Profiler> profiler)
+            throws IOException, InterruptedException {
+        List<Servers> others = context.running().entrySet().stream()
+                .filter(each -> !each.getKey().equals(contender))
+                .map(each -> each.getValue().servers())
+                .filter(servers -> servers.setup().paused())
+                .toList();
+        try {
+            for (Servers servers : others) {
+                servers.signal("STOP");
+            }
+            return attempt(contender, round, plan(contender).turn(), profiler);
+        } finally {
+            for (Servers servers : others) {
+                servers.signal("CONT");
+            }
+        }
+    }
+
+    private Optional<Run> attempt(String contender, int round, Workload workload, Optional<Profiler> profiler)
+            throws IOException, InterruptedException {
+        if (!contenders.contains(contender)) {
+            return Optional.empty();
+        }
+        try (RunningContender fresh = plan(contender).fresh() ? start(contender, round) : null) {
+            RunningContender.Outcome outcome = (fresh == null ? running(contender) : fresh).run(workload, profiler);
+            right &= outcome.result().isRight();
+            return Optional.of(new Run(
+                    name,
+                    contender,
+                    round,
+                    workload.ratePerSecond(),
+                    outcome.result(),
+                    outcome.used(),
+                    outcome.settings()));
+        } catch (IOException e) {
+            print("round " + round + "  " + contender + " FAILED: " + e.getMessage());
+            right = false;
+            contenders.remove(contender);
+            stop(contender);
+            return Optional.empty();
+        } finally {
+            context.timeLeft().onDone(TimeLeft.lengthMs(workload));
+        }
     }
 }

@@ -1,158 +1,59 @@
 package io.corduroy.load.bench;
 
 import io.corduroy.load.GridCell;
-import io.corduroy.load.bench.GridContender.Cost;
-import io.corduroy.load.report.Median;
-import java.io.IOException;
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.HashMap;
+import io.corduroy.load.Workload;
+import io.corduroy.load.report.Metric;
+import io.corduroy.load.report.Results;
+import java.util.EnumMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.Callable;
-import java.util.function.ToDoubleFunction;
-import java.util.regex.Pattern;
-import picocli.CommandLine;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
-/** The command that compares what generated workloads cost the servers of several builds. */
-@Command(
-        name = "cost-grid",
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
-        usageHelpWidth = 110,
-        description = {
-            "Prints the server's CPU time, bytes read and fsyncs per message, for this build and others in turns. A cell",
-            "fails above 1.5 times the best other build of Corduroy. Needs Linux."
-        })
-public final class CostGrid implements Callable<Integer> {
+/** The scenarios that compare what generated workloads cost the servers of several builds. */
+final class CostGrid {
+    static final String PREFIX = "grid/";
+
     private static final double MOST_RATIO = 1.5;
 
     /** Differences below a few clock ticks, reads or fsyncs per turn are noise. */
-    private static final Cost NOISE_PER_TURN = new Cost(50_000, 1 << 20, 50);
+    private static final Map<Metric, Integer> NOISE_PER_TURN =
+            new EnumMap<>(Map.of(Metric.SERVER_CPU, 50_000, Metric.READ, 1 << 20, Metric.FSYNCS, 50));
 
-    @Parameters(paramLabel = "CONTENDER", arity = "1..*", description = "Such as corduroy@CHECKOUT or artemis-nio.")
-    private List<String> others = List.of();
+    private static final String COMMON =
+            "shape=GRID messages=30000 http=true set=node.partitions=4 small-prefetch=true own-client=true"
+                    + " corduroy-vm=-Xms512m corduroy-vm=-Xmx512m driver-vm=-Xmx2g";
 
-    @Option(names = "--cells", paramLabel = "REGEX", description = "Run only the cells whose names contain a match.")
-    private Pattern selection = Pattern.compile("");
+    private CostGrid() {}
 
-    @Option(names = "--cell", paramLabel = "NAME", description = "Run this cell instead of the grid; may be repeated.")
-    private List<String> chosen = new ArrayList<>();
-
-    @Option(names = "--seed", paramLabel = "N", description = "Chooses the grid (default: ${DEFAULT-VALUE}).")
-    private long seed = 1;
-
-    @Option(
-            names = "--size",
-            paramLabel = "N",
-            description = "Messages of a shallow backlog (default: ${DEFAULT-VALUE}).")
-    private int size = 30_000;
-
-    @Option(names = "--rounds", paramLabel = "N", description = "Turns per cell and build (default: ${DEFAULT-VALUE}).")
-    private int rounds = 5;
-
-    @Option(
-            names = "--warmups",
-            paramLabel = "N",
-            description = "Turns per cell that do not count (default: ${DEFAULT-VALUE}).")
-    private int warmups = 1;
-
-    @Option(names = "--directory", paramLabel = "DIR", description = "For data and logs (default: ${DEFAULT-VALUE}).")
-    private Path directory = Path.of("target", "bench");
-
-    /** Runs the command line. */
-    public static void main(String[] args) {
-        System.exit(new CommandLine(new CostGrid()).execute(args));
+    static List<Scenario> cells() {
+        return GridCell.covering(1).stream().map(CostGrid::cell).toList();
     }
 
-    @Override
-    public Integer call() throws IOException, InterruptedException {
-        List<GridCell> cells = (chosen.isEmpty()
-                        ? GridCell.covering(seed).stream()
-                        : chosen.stream().map(GridCell::named))
-                .filter(cell -> selection.matcher(cell.name()).find())
-                .toList();
-        List<GridContender> builds = new ArrayList<>();
-        try {
-            builds.add(new GridContender(Contender.named("corduroy"), directory));
-            for (String other : others) {
-                builds.add(new GridContender(Contender.named(other), directory));
-            }
-            int failed = 0;
-            for (GridCell cell : cells) {
-                failed += compare(builds, cell) ? 0 : 1;
-            }
-            System.out.printf("%d of %d cells failed%n", failed, cells.size());
-            return !cells.isEmpty() && failed == 0 ? 0 : 1;
-        } finally {
-            for (GridContender build : builds) {
-                build.close();
-            }
-        }
+    static Scenario cell(GridCell cell) {
+        return Scenario.of(PREFIX + cell.name(), CostGrid::run, COMMON + " cell=" + cell.name());
     }
 
-    private boolean compare(List<GridContender> builds, GridCell cell) throws IOException, InterruptedException {
-        List<List<Cost>> turns =
-                builds.stream().<List<Cost>>map(any -> new ArrayList<>()).toList();
-        Map<Integer, String> failures = new HashMap<>();
-        for (int round = -warmups; round < rounds; round++) {
-            for (int index = 0; index < builds.size(); index++) {
-                if (failures.containsKey(index)) {
-                    continue;
-                }
-                try {
-                    Cost cost = builds.get(index).run(cell, size);
-                    if (round >= 0) {
-                        turns.get(index).add(cost);
-                    }
-                } catch (IOException e) {
-                    failures.put(index, e.toString());
-                    builds.get(index).close();
-                    builds.set(index, new GridContender(builds.get(index).contender, directory));
-                }
-            }
-        }
-        System.out.printf(Locale.ROOT, "%s, %,d messages%n", cell.name(), cell.messages(size));
-        if (failures.containsKey(0)) {
-            System.out.println("  FAILED: " + failures.get(0));
-            return false;
-        }
-        Cost ours = median(turns.get(0));
+    private static boolean run(Comparison comparison) throws Exception {
+        Method.ROUNDS.run(comparison);
+        Workload workload = comparison.plan(comparison.first()).workload();
+        int messages = GridCell.named(workload.cell()).messages(workload.messages());
         boolean passes = true;
-        for (int index = 0; index < builds.size(); index++) {
-            Contender contender = builds.get(index).contender;
-            if (failures.containsKey(index)) {
-                System.out.printf("  %-24s did not finish: %s%n", contender.name(), failures.get(index));
-                continue;
-            }
-            Cost theirs = median(turns.get(index));
-            Cost allowed = theirs.plus(theirs, MOST_RATIO - 1).plus(NOISE_PER_TURN, 1.0 / cell.messages(size));
-            boolean fails = contender.isOurs()
-                    && (ours.cpuMicros() > allowed.cpuMicros()
-                            || ours.readBytes() > allowed.readBytes()
-                            || ours.fsyncs() > allowed.fsyncs());
-            passes &= !fails;
-            System.out.printf(
-                    Locale.ROOT,
-                    "  %-24s %,10.1f us %,12.0f B %8s fsyncs%s%n",
-                    contender.name(),
-                    theirs.cpuMicros(),
-                    theirs.readBytes(),
-                    contender.isOurs() ? String.format(Locale.ROOT, "%.3f", theirs.fsyncs()) : "-",
-                    fails ? "  FAILED beside this" : "");
+        for (String other : comparison.otherBuilds()) {
+            List<Metric> costlier = costlier(comparison.results(), comparison.first(), other, messages);
+            passes &= comparison.verdict(
+                    costlier.isEmpty(),
+                    (costlier.isEmpty() ? "no cost" : costlier.toString()) + " above " + MOST_RATIO + " times that of "
+                            + other);
         }
         return passes;
     }
 
-    private static Cost median(List<Cost> turns) {
-        return new Cost(median(turns, Cost::cpuMicros), median(turns, Cost::readBytes), median(turns, Cost::fsyncs));
-    }
-
-    private static double median(List<Cost> turns, ToDoubleFunction<Cost> part) {
-        return Median.of(turns.stream().mapToDouble(part).toArray());
+    /** The metrics in which our median exceeds what the other's allows. */
+    static List<Metric> costlier(Results results, String ours, String other, int messages) {
+        return NOISE_PER_TURN.entrySet().stream()
+                .filter(noise -> results.values(ours, noise.getKey()).median()
+                        > MOST_RATIO * results.values(other, noise.getKey()).median()
+                                + (double) noise.getValue() / messages)
+                .map(Map.Entry::getKey)
+                .toList();
     }
 }

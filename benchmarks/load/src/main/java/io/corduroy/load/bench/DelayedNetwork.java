@@ -16,7 +16,10 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/** Relays ports of 127.0.0.2 to those of 127.0.0.1, and delays each direction by half a round trip. */
+/**
+ * Relays ports of 127.0.0.2 to those of 127.0.0.1, and delays each direction by half a round trip. Unlike the tests' proxy, it bounds
+ * the bytes in flight, so that a server that stops reading still holds up its clients, and it charges a round trip for connecting.
+ */
 final class DelayedNetwork implements Closeable {
     private static final int PACKET_BYTES = 64 << 10;
     private static final int MAX_PACKETS = 256;

@@ -1,35 +1,19 @@
 package io.corduroy.load.bench;
 
-import io.corduroy.load.FlowCell;
-import io.corduroy.load.FlowCell.Rates;
-import io.corduroy.load.FlowCell.Sharing;
-import io.corduroy.load.FlowCell.Speed;
-import io.corduroy.load.report.Median;
-import jakarta.jms.Session;
+import io.corduroy.load.Workload;
+import io.corduroy.load.report.Metric;
+import io.corduroy.load.report.Results;
+import io.corduroy.load.report.Spread;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.Callable;
-import java.util.regex.Pattern;
-import picocli.CommandLine;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
-/** The command that compares the flow control of two builds. */
-@Command(
-        name = "flow-matrix",
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
-        usageHelpWidth = 110,
-        description = {
-            "Compares this build with another, in turns. A cell fails below 0.9 of the other's throughput, or if",
-            "its backlog grows at 80%% of that throughput. Cells have names such as",
-            "corduroy-amqp/4-loops/80-ms/connection/slow/persistent."
-        })
-public final class FlowMatrix implements Callable<Integer> {
+/** The scenarios that compare the flow control of two builds: a producer that does not wait, beside one consumer. */
+final class FlowMatrix {
     private static final double LEAST_RATIO = 0.9;
     private static final int FURTHER_ROUNDS = 6;
     private static final double OFFERED = 0.8;
@@ -37,176 +21,101 @@ public final class FlowMatrix implements Callable<Integer> {
     /** Below this share of the sent messages, the backlog counts as growing. */
     private static final double KEPT_UP = 0.95;
 
-    @Parameters(paramLabel = "CHECKOUT", description = "The other build, with its benchmarks built.")
-    private Path other = Path.of("");
+    private static final String COMMON =
+            "shape=FLOW http=true driver-vm=-Xmx2g warmup-ms=30000 lead-in-ms=300 measure-ms=2000";
 
-    @Option(names = "--cells", paramLabel = "REGEX", description = "Run only the cells whose names contain a match.")
-    private Pattern selection = Pattern.compile("");
+    private FlowMatrix() {}
 
-    @Option(names = "--contenders", split = ",", paramLabel = "NAME", description = "Default: ${DEFAULT-VALUE}.")
-    private List<String> contenders = List.of("corduroy", "corduroy-openwire", "corduroy-amqp");
-
-    @Option(
-            names = "--rounds",
-            paramLabel = "N",
-            description =
-                    "Turns per cell and build (default: ${DEFAULT-VALUE}). A cell that fails gets up to six more.")
-    private int rounds = 3;
-
-    @Option(names = "--measure-ms", paramLabel = "MS", description = "Length of a turn (default: ${DEFAULT-VALUE}).")
-    private int measureMs = 2_000;
-
-    @Option(
-            names = "--warmup-ms",
-            paramLabel = "MS",
-            description = "Warm-up of new processes (default: ${DEFAULT-VALUE}).")
-    private int warmupMs = 30_000;
-
-    @Option(names = "--producers", paramLabel = "N", description = "Producer threads (default: ${DEFAULT-VALUE}).")
-    private int producers = 1;
-
-    @Option(names = "--dups-ok", description = "Consume with DUPS_OK_ACKNOWLEDGE instead of AUTO_ACKNOWLEDGE.")
-    private boolean dupsOk;
-
-    @Option(names = "--directory", paramLabel = "DIR", description = "For data and logs (default: ${DEFAULT-VALUE}).")
-    private Path directory = Path.of("target", "bench");
-
-    private record Cell(String group, boolean distant, Sharing sharing, Speed consumer, boolean persistent) {
-        String name() {
-            String link = (distant ? FlowContender.DISTANT_MS : 0) + "-ms";
-            return String.join(
-                            "/",
-                            group,
-                            link,
-                            sharing.name(),
-                            consumer.name(),
-                            persistent ? "persistent" : "non-persistent")
-                    .toLowerCase(Locale.ROOT);
-        }
-    }
-
-    /** Runs the command line. */
-    public static void main(String[] args) {
-        System.exit(new CommandLine(new FlowMatrix()).execute(args));
-    }
-
-    @Override
-    public Integer call() throws IOException, InterruptedException {
-        int run = 0;
-        int failed = 0;
-        for (String contender : contenders) {
-            for (int loops : new int[] {1, 4}) {
-                List<Cell> cells = cellsOf(contender, loops);
-                run += cells.size();
-                failed += cells.isEmpty() ? 0 : compareAll(contender, loops, cells);
-            }
-        }
-        System.out.printf("%d of %d cells failed%n", failed, run);
-        return run > 0 && failed == 0 ? 0 : 1;
-    }
-
-    private List<Cell> cellsOf(String contender, int loops) {
-        List<Cell> cells = new ArrayList<>();
-        for (boolean distant : new boolean[] {false, true}) {
-            for (Sharing sharing : Sharing.values()) {
-                for (Speed consumer : Speed.values()) {
-                    cells.add(new Cell(contender + "/" + loops + "-loops", distant, sharing, consumer, false));
-                    cells.add(new Cell(contender + "/" + loops + "-loops", distant, sharing, consumer, true));
+    /** Their names are such as {@code flow/connection/slow/persistent}. */
+    static List<Scenario> cells() {
+        Map<String, String> consumers = new TreeMap<>(Map.of("fast", "", "slow", "work-ms=2", "idle", "consumers=0"));
+        List<Scenario> cells = new ArrayList<>();
+        for (Workload.Sharing sharing : Workload.Sharing.values()) {
+            consumers.forEach((speed, option) -> {
+                for (boolean persistent : new boolean[] {false, true}) {
+                    cells.add(Scenario.of(
+                            String.join(
+                                    "/",
+                                    "flow",
+                                    Scenario.wordOf(sharing),
+                                    speed,
+                                    persistent ? "persistent" : "non-persistent"),
+                            FlowMatrix::run,
+                            COMMON + " sharing=" + sharing + " persistent=" + persistent + " " + option));
                 }
-            }
+            });
         }
-        boolean sharesSockets = Contender.named(contender).url().startsWith("corduroy");
-        cells.removeIf(cell -> (cell.sharing == Sharing.FACTORY && !sharesSockets)
-                || !selection.matcher(cell.name()).find());
         return cells;
     }
 
-    private int compareAll(String contender, int loops, List<Cell> cells) throws IOException, InterruptedException {
-        try (FlowContender ours = new FlowContender(Contender.named(contender), loops, directory);
-                FlowContender theirs = new FlowContender(Contender.named(contender + "@" + other), loops, directory)) {
-            List<Cell> warmUps = cells.stream()
-                    .map(cell -> new Cell("", false, cell.sharing, Speed.FAST, cell.persistent))
-                    .distinct()
-                    .toList();
-            for (int turn = 0; turn < warmupMs / measureMs; turn++) {
-                run(ours, warmUps.get(turn % warmUps.size()), 0);
-                run(theirs, warmUps.get(turn % warmUps.size()), 0);
+    private static boolean run(Comparison comparison) throws IOException, InterruptedException {
+        for (String contender : comparison.contenders()) {
+            if (!comparison.isRunning(contender)) {
+                warmUp(comparison, contender);
             }
-            int failed = 0;
-            for (Cell cell : cells) {
-                failed += compare(ours, theirs, cell) ? 0 : 1;
-            }
-            return failed;
         }
-    }
-
-    private boolean compare(FlowContender ours, FlowContender theirs, Cell cell)
-            throws IOException, InterruptedException {
-        List<Rates> ourTurns = new ArrayList<>();
-        List<Rates> theirTurns = new ArrayList<>();
+        String ours = comparison.first();
+        Workload cell = comparison.plan(ours).workload();
         double ratio = 0;
-        while (ourTurns.size() < rounds + (ratio < LEAST_RATIO ? FURTHER_ROUNDS : 0)) {
-            ourTurns.add(run(ours, cell, 0));
-            theirTurns.add(run(theirs, cell, 0));
-            ratio = ratioOf(cell, median(ourTurns), median(theirTurns));
+        for (int round = 1; round <= comparison.rounds() + (ratio < LEAST_RATIO ? FURTHER_ROUNDS : 0); round++) {
+            comparison.round(round);
+            ratio = leastRatio(cell, comparison.results(), ours, comparison.otherBuilds());
         }
-        Rates now = median(ourTurns);
-        Rates before = median(theirTurns);
-        double taken = cell.consumer == Speed.FAST
-                ? takenAt(OFFERED * Math.min(before.sent(), before.received()), ours, cell)
-                : 1;
-        boolean passes = ratio >= LEAST_RATIO && taken >= KEPT_UP;
-        System.out.printf(
-                Locale.ROOT,
-                "%-62s sent %,7.0f (%,7.0f)  received %,7.0f (%,7.0f)  ratio %.2f in %d%s%s%n",
-                cell.name(),
-                now.sent(),
-                before.sent(),
-                now.received(),
-                before.received(),
-                ratio,
-                ourTurns.size(),
-                cell.consumer == Speed.FAST ? String.format(Locale.ROOT, "  at 80%% %.2f", taken) : "",
-                passes ? "" : "  FAILED");
+        boolean passes = true;
+        for (String other : comparison.otherBuilds()) {
+            ratio = leastRatio(cell, comparison.results(), ours, List.of(other));
+            boolean fast = cell.consumers() > 0 && cell.workMs() == 0;
+            double taken = fast ? takenBelow(other, comparison) : 1;
+            String kept = fast ? String.format(Locale.ROOT, "; the consumer takes %.2f at 80%% of it", taken) : "";
+            passes &= comparison.verdict(
+                    ratio >= LEAST_RATIO && taken >= KEPT_UP,
+                    String.format(Locale.ROOT, "%.2f of the throughput of %s%s", ratio, other, kept));
+        }
         return passes;
     }
 
-    private static double ratioOf(Cell cell, Rates now, Rates before) {
-        return switch (cell.consumer) {
-            case FAST -> now.received() / before.received();
-            case SLOW -> Math.min(now.sent() / before.sent(), now.received() / before.received());
-            case IDLE -> now.sent() / before.sent();
-        };
-    }
-
-    /** The share of the sent messages that the consumer takes when a rate is offered. */
-    private double takenAt(double offered, FlowContender build, Cell cell) throws IOException, InterruptedException {
-        List<Double> shares = new ArrayList<>();
-        double share = 0;
-        while (share < KEPT_UP && shares.size() <= FURTHER_ROUNDS) {
-            Rates rates = run(build, cell, Math.max(1, (int) offered));
-            shares.add(rates.received() / rates.sent());
-            share = Median.of(shares.stream().mapToDouble(each -> each).toArray());
+    /** New processes warm up once for all cells, with a fast consumer, in both delivery modes and with each kind of sharing. */
+    private static void warmUp(Comparison comparison, String contender) throws IOException, InterruptedException {
+        Plan plan = comparison.plan(contender);
+        Workload.Sharing[] kinds = Workload.Sharing.values();
+        for (int turn = 0; turn < plan.workload().warmupMs() / plan.workload().measureMs(); turn++) {
+            comparison.turn(
+                    contender,
+                    plan.turn()
+                            .with(
+                                    "consumers=1",
+                                    "work-ms=0",
+                                    "persistent=" + (turn % 2 == 1),
+                                    "sharing=" + kinds[turn / 2 % kinds.length]));
         }
-        return share;
     }
 
-    private Rates run(FlowContender build, Cell cell, int ratePerSecond) throws IOException, InterruptedException {
-        return build.run(new FlowCell(
-                build.url(cell.distant),
-                cell.sharing,
-                cell.consumer,
-                cell.persistent,
-                producers,
-                dupsOk ? Session.DUPS_OK_ACKNOWLEDGE : Session.AUTO_ACKNOWLEDGE,
-                ratePerSecond,
-                cell.distant ? 12 * FlowContender.DISTANT_MS : 300,
-                measureMs));
+    /** Compares the messages received by a fast consumer, those sent beside an idle one, and both for a slow one. */
+    static double leastRatio(Workload cell, Results results, String ours, List<String> others) {
+        return Stream.of(Metric.PER_SECOND, Metric.SENT_PER_SECOND)
+                .filter(metric ->
+                        metric == Metric.PER_SECOND ? cell.consumers() > 0 : cell.consumers() == 0 || cell.workMs() > 0)
+                .flatMap(metric -> others.stream()
+                        .map(other -> results.values(ours, metric).median()
+                                / results.values(other, metric).median()))
+                .reduce(Double.POSITIVE_INFINITY, Math::min);
     }
 
-    private static Rates median(List<Rates> turns) {
-        return new Rates(
-                Median.of(turns.stream().mapToDouble(Rates::sent).toArray()),
-                Median.of(turns.stream().mapToDouble(Rates::received).toArray()));
+    /** The share of the sent messages that our consumer takes when a part of the other build's throughput is offered. */
+    private static double takenBelow(String other, Comparison comparison) throws IOException, InterruptedException {
+        Results results = comparison.results();
+        double most = Math.min(
+                results.values(other, Metric.SENT_PER_SECOND).median(),
+                results.values(other, Metric.PER_SECOND).median());
+        Workload offered =
+                comparison.plan(comparison.first()).turn().with("rate=" + Math.max(1, (int) (OFFERED * most)));
+        List<Double> shares = new ArrayList<>();
+        do {
+            shares.add(comparison
+                    .turn(comparison.first(), offered)
+                    .map(result -> (double) result.received() / (double) result.sent())
+                    .orElse(0.0));
+        } while (new Spread(shares).median() < KEPT_UP && shares.size() <= FURTHER_ROUNDS);
+        return new Spread(shares).median();
     }
 }

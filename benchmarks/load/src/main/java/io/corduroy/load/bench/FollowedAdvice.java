@@ -2,13 +2,16 @@ package io.corduroy.load.bench;
 
 import io.corduroy.load.bench.AdjustableLoad.Shape;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Creates a bottleneck, does what {@code cluster advise} proposes for it, and compares the throughput before and after. */
 record FollowedAdvice(LocalNodes nodes, int measureMs) {
+    private static final double LEAST_GAIN = 1.2;
     private static final long SLOW_DISK_BYTES_PER_SECOND = 512 << 10;
     private static final int SLOW_FSYNC_MS = 200;
     private static final Shape ORDERS = new Shape(100, 20, 0);
@@ -35,8 +38,29 @@ record FollowedAdvice(LocalNodes nodes, int measureMs) {
         }
     }
 
+    /** Their names are such as {@code advice/slow-consumer}. */
+    static List<Scenario> bottlenecks() {
+        return Stream.of(Bottleneck.values())
+                .map(each -> Scenario.of(
+                        "advice/" + Scenario.wordOf(each),
+                        comparison -> run(each, comparison),
+                        LocalNodes.OPTIONS + " servers=" + each.nodes + " fsync-ms=" + each.fsyncMs
+                                + " set=node.partitions=" + each.logs + " set=node.loops=" + each.logs))
+                .toList();
+    }
+
+    private static boolean run(Bottleneck bottleneck, Comparison comparison) throws Exception {
+        try (LocalNodes nodes = LocalNodes.of(comparison, "advice-" + Scenario.wordOf(bottleneck))) {
+            double gain = new FollowedAdvice(
+                            nodes,
+                            comparison.plan(comparison.first()).workload().measureMs())
+                    .gain(bottleneck);
+            return comparison.verdict(gain >= LEAST_GAIN, String.format(Locale.ROOT, "a gain of %.2f", gain));
+        }
+    }
+
     /** Returns the ratio of the two rates. */
-    double gain(Bottleneck bottleneck) throws Exception {
+    private double gain(Bottleneck bottleneck) throws Exception {
         nodes.startUpTo(bottleneck.nodes);
         try (AdjustableLoad load = create(bottleneck)) {
             Thread.sleep(measureMs / 2);
@@ -48,8 +72,8 @@ record FollowedAdvice(LocalNodes nodes, int measureMs) {
             follow(limit, remedy, load);
             Thread.sleep(measureMs / 2);
             double after = load.rate(measureMs);
-            System.out.printf("  %.0f messages/s before, %.0f after: %.2f%n", before, after, after / before);
-            nodes.running().forEach(node -> node.disk().limit(0));
+            System.out.printf("  %.0f messages/s before, %.0f after%n", before, after);
+            nodes.limitDisks(0);
             return after / before;
         }
     }
@@ -103,7 +127,7 @@ record FollowedAdvice(LocalNodes nodes, int measureMs) {
     }
 
     private DiskBudget disk(int node) {
-        return nodes.running().get(node - 1).disk();
+        return nodes.servers().budgets().get(node - 1);
     }
 
     private AdjustableLoad load(int queueCount, int logs, Shape shape) throws Exception {
@@ -129,8 +153,8 @@ record FollowedAdvice(LocalNodes nodes, int measureMs) {
         switch (limit) {
             case "consumers" -> load.add(0, 3 * load.consumersPerQueue());
             case "fsync", "unknown", "none" -> load.add(load.producersPerQueue(), 0);
-            case "disk" -> nodes.running().forEach(node -> node.disk().limit(2 * SLOW_DISK_BYTES_PER_SECOND));
-            case "replication" -> nodes.running().forEach(node -> node.disk().delayFsyncs(0));
+            case "disk" -> nodes.limitDisks(2 * SLOW_DISK_BYTES_PER_SECOND);
+            case "replication" -> nodes.servers().budgets().forEach(disk -> disk.delayFsyncs(0));
             default -> System.out.println("  This advice was not followed.");
         }
     }

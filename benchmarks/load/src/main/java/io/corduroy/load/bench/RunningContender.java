@@ -1,164 +1,139 @@
 package io.corduroy.load.bench;
 
-import io.corduroy.load.Driver;
+import io.corduroy.load.BenchCallbacks;
 import io.corduroy.load.Neighbour;
 import io.corduroy.load.Result;
 import io.corduroy.load.Workload;
-import io.corduroy.transport.LocalPorts;
+import io.corduroy.load.report.Metric;
+import io.corduroy.load.report.Run;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** A running contender: its server on one processor, and its drivers on another. */
-record RunningContender(
-        Contender contender,
-        BenchSettings settings,
-        Path data,
-        Path log,
-        DelayedNetwork network,
-        Server server,
-        List<ChildProcess> drivers,
-        NeighbourProcess neighbour)
-        implements AutoCloseable {
-
+/** A contender's servers and drivers. */
+final class RunningContender implements AutoCloseable {
     private static final int DRIVER_PROCESSOR = 1;
-    private static final String RESULT = "received=";
+    private static final Path CHRT = Path.of("/usr/bin/chrt");
 
-    /**
-     * Starts the processes.
-     *
-     * @param number part of the log file's name
-     */
-    static RunningContender start(Scenario scenario, Contender contender, int number, BenchSettings round)
-            throws IOException, InterruptedException {
-        Path contenders = round.contenders();
-        Path directory = round.directory();
-        Path data = Files.createTempDirectory(Files.createDirectories(directory), contender.name() + "-");
-        Path log = directory.resolve(scenario.name() + "-" + contender.name() + "-" + number + ".log");
-        Files.deleteIfExists(log);
-        List<Integer> ports = IntStream.range(0, contender.servers())
-                .mapToObj(index -> LocalPorts.reserve(Contender.PORTS_PER_SERVER))
-                .toList();
-        List<Path> classPath = contender.classPath(contenders);
-        DelayedNetwork network = round.delays().network(Contender.dataPorts(ports));
-        List<String> serverVm = new ArrayList<>(round.vm());
-        serverVm.addAll(scenario.serverVm());
-        Server server = new Server(
-                round.delays()
-                        .applyToServers(
-                                contender.serverCommands(contenders, serverVm, data, ports, scenario.durability()),
-                                network),
-                ports.isEmpty() ? 0 : ports.get(0),
-                contender.announcements(),
-                log,
-                directory);
-        List<ChildProcess> drivers = new ArrayList<>();
+    private final Servers servers;
+    private final List<DriverProcess> drivers = new ArrayList<>();
+    private @Nullable DriverProcess neighbour;
+
+    /** The parts of a {@link Run} that the processes give. */
+    record Outcome(Result result, Map<Metric, Double> used, String settings) {}
+
+    private RunningContender(Servers servers) {
+        this.servers = servers;
+    }
+
+    /** Starts the servers and then the drivers, with these further JVM options. */
+    static RunningContender start(Servers servers, List<String> driverVm) throws IOException {
+        RunningContender running = new RunningContender(servers);
         try {
-            if (contender.isSecured()) {
-                new SecuredSetup(contender.beginning(contenders, List.of()), data, ports.get(0), log).start(server);
-            } else if (!scenario.driverStarts() && !contender.isExternal()) {
-                server.start();
-                server.awaitReady();
+            servers.startUpTo(servers.setup().servers());
+            for (String queue : servers.setup().queues()) {
+                servers.administer("queue/create", "{\"name\": \"%s\", \"layout\": \"%s\"}".formatted((Object[])
+                                queue.split("/", 2)));
             }
-            for (int index = 0; index < scenario.processes(); index++) {
-                List<String> vm = new ArrayList<>(round.driverVm(scenario));
-                if (index > 0) {
-                    vm.add("-D" + Workload.PREFIX_PROPERTY + "=load" + index);
-                }
-                List<String> line = ChildProcess.java(vm, classPath);
-                line.addAll(List.of(Driver.class.getName(), contender.factory(), contender.urlOf(scenario, ports)));
-                drivers.add(ChildProcess.start(DRIVER_PROCESSOR, round.delays().applyTo(line, network), log, true));
+            for (int index = 0; index < servers.setup().drivers(); index++) {
+                List<String> vm = new ArrayList<>(driverVm);
+                vm.add("-D" + Workload.PREFIX_PROPERTY + "=load" + (index == 0 ? "" : index));
+                running.drivers.add(running.startDriver(List.of(), vm));
             }
-            List<String> line = ChildProcess.java(scenario.driverVm(), classPath);
-            line.addAll(List.of(Neighbour.class.getName(), contender.factory(), contender.urlOf(scenario, ports)));
-            NeighbourProcess neighbour =
-                    new NeighbourProcess(DRIVER_PROCESSOR, round.delays().applyTo(line, network), log);
-            return new RunningContender(contender, round, data, log, network, server, drivers, neighbour);
-        } catch (IOException | InterruptedException | RuntimeException e) {
-            drivers.forEach(ChildProcess::close);
-            server.close();
-            network.close();
-            Directories.delete(data);
+            return running;
+        } catch (IOException | RuntimeException e) {
+            running.close();
             throw e;
         }
     }
 
-    /**
-     * Runs the workload.
-     *
-     * @param round the round number of the result
-     * @param more extra options for this run
-     * @param profiler runs during the measurement
-     */
-    Measurement measure(Scenario scenario, int round, List<String> more, Optional<Profiler> profiler)
-            throws IOException, InterruptedException {
-        if (!scenario.driverStarts() && !contender.isExternal()) {
-            server.trace();
-        }
-        Optional<Neighbour> beside = scenario.neighbour();
-        if (beside.isPresent()) {
-            neighbour.start(beside.get());
-        }
-        List<String> options = new ArrayList<>(settings.options(scenario, contender));
-        options.addAll(more);
-        DriverRequestHandler stage =
-                new DriverRequestHandler(server, drivers.get(0), Disk.of(settings.directory()), options, profiler);
-        List<FutureTask<Result>> others = new ArrayList<>();
-        for (ChildProcess other : drivers.subList(1, drivers.size())) {
-            FutureTask<Result> task =
-                    new FutureTask<>(() -> resultOf(other, DriverRequestHandler.unmeasured(other, options)));
-            others.add(task);
-            new Thread(task, "driver-" + other.pid()).start();
-        }
-        Result result = resultOf(drivers.get(0), stage);
-        for (FutureTask<Result> other : others) {
-            try {
-                result = result.beside(other.get());
-            } catch (ExecutionException e) {
-                throw new IOException(e.getMessage(), e);
-            }
-        }
-        String reached = beside.isPresent() ? "; " + neighbour.stop() : "";
-        return new Measurement(
-                scenario.name() + settings.delays().suffix(),
-                contender.name(),
-                round,
-                Driver.workloadOf(options).ratePerSecond(),
-                result,
-                stage.server(),
-                stage.driver(),
-                stage.calls(),
-                stage.writtenBytes(),
-                String.join(
-                        "; ",
-                        contender.isExternal()
-                                ? "a running broker, whose settings and costs are unknown"
-                                : server.settings(),
-                        "driver " + String.join(" ", settings.driverVm(scenario)),
-                        "load " + String.join(" ", options) + reached));
+    Servers servers() {
+        return servers;
     }
 
-    private Result resultOf(ChildProcess driver, ChildProcess.Lines requests) throws IOException, InterruptedException {
-        String line = driver.awaitLine(RESULT, requests);
-        if (!line.startsWith(RESULT)) {
-            throw new IOException("the driver of " + contender.name() + " failed; see " + log
-                    + (line.isEmpty() ? "" : "; its output: " + line));
+    private DriverProcess startDriver(List<String> prefix, List<String> vm) throws IOException {
+        List<String> command = new ArrayList<>(prefix);
+        command.addAll(servers.driverCommand(vm));
+        return new DriverProcess(
+                ChildProcess.start(servers.setup().pinned(), DRIVER_PROCESSOR, command, servers.log(), true),
+                servers.log());
+    }
+
+    /** A neighbour stands for an application on another machine, so it gets only the time that the measured client leaves. */
+    private DriverProcess neighbour() throws IOException {
+        if (neighbour == null) {
+            // Linux lets even the nicest process finish its time slice, but interrupts one of the idle class at once.
+            neighbour = startDriver(
+                    Files.isExecutable(CHRT) ? List.of(CHRT.toString(), "--idle", "0") : List.of("nice", "-n", "19"),
+                    List.of());
         }
-        return Result.ofLine(line);
+        return neighbour;
+    }
+
+    /** Takes a turn. The first driver says when the measurement begins and ends. */
+    Outcome run(Workload workload, Optional<Profiler> profiler) throws IOException, InterruptedException {
+        boolean beside = workload.neighbour() != Neighbour.NONE;
+        try (Meter meter = new Meter(
+                servers, drivers.stream().map(each -> each.process().pid()).toList(), profiler)) {
+            if (beside) {
+                neighbour().begin(workload.with("shape=NEIGHBOUR"));
+                neighbour().awaitRequest();
+            }
+            Result result = runDrivers(workload, (request, argument) -> serve(meter, request, argument));
+            String settings = servers.settings() + "; driver "
+                    + String.join(" ", drivers.get(0).process().vmOptions()) + "; options "
+                    + String.join(" ", workload.words());
+            if (beside) {
+                neighbour().respond();
+                double share = workload.neighbour().shareOfRate(neighbour().finish(BenchCallbacks.NONE));
+                settings += "; neighbour reached " + Math.round(100 * share) + "% of its rate";
+            }
+            return new Outcome(result, meter.used(), settings);
+        }
+    }
+
+    private Result runDrivers(Workload workload, BenchCallbacks requests) throws IOException, InterruptedException {
+        for (DriverProcess driver : drivers) {
+            driver.begin(workload);
+        }
+        List<FutureTask<Result>> others = drivers.stream()
+                .skip(1)
+                .map(other -> new FutureTask<>(() -> other.finish(BenchCallbacks.NONE)))
+                .toList();
+        others.forEach(task -> new Thread(task, "driver").start());
+        Result result = drivers.get(0).finish(requests);
+        try {
+            for (FutureTask<Result> other : others) {
+                result = result.beside(other.get());
+            }
+        } catch (ExecutionException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+        return result;
+    }
+
+    private void serve(Meter meter, BenchCallbacks.Request request, String argument) throws IOException {
+        switch (request) {
+            case BEGIN -> meter.begin();
+            case END -> meter.end();
+            case RESTART_SERVER -> servers.restart();
+            case ADMINISTER -> servers.administer(argument.split(" ", 2)[0], argument.split(" ", 2)[1]);
+            case PRINT -> System.out.println("    " + argument);
+        }
     }
 
     @Override
     public void close() throws IOException {
-        neighbour.close();
-        drivers.forEach(ChildProcess::close);
-        server.close();
-        network.close();
-        Directories.delete(data);
+        Stream.concat(Stream.ofNullable(neighbour), drivers.stream())
+                .forEach(driver -> driver.process().close());
+        servers.close();
     }
 }

@@ -1,19 +1,33 @@
 package io.corduroy.load.bench;
 
-/** Estimates how long a comparison will still take, from its planned steps and from how long the finished ones took. */
+import io.corduroy.load.Workload;
+
+/** Estimates how long a benchmark will still take, from its planned turns and from how long the finished ones took. */
 final class TimeLeft {
     /** The first steps include starts and say little about the others. */
     private static final long STEADY_AFTER_MS = 120_000;
 
+    private final long startNs = System.nanoTime();
     private final long plannedMs;
     private long doneMs;
 
+    /** @param plannedMs 0 if it is unknown */
     TimeLeft(long plannedMs) {
         this.plannedMs = plannedMs;
     }
 
+    /** How long a turn takes, without starting and filling. */
+    static long lengthMs(Workload workload) {
+        return (long) workload.warmupMs() + workload.measureMs();
+    }
+
     void onDone(long stepMs) {
         doneMs += stepMs;
+    }
+
+    /** The end of a line of progress. */
+    String text() {
+        return plannedMs == 0 ? "" : "; " + text((System.nanoTime() - startNs) / 1_000_000);
     }
 
     String text(long elapsedMs) {

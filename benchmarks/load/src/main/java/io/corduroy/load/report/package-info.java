@@ -1,3 +1,3 @@
-/** Makes a page of the runs that were measured: percentiles, throughput, costs, and ratios against targets. */
+/** Presents the measured turns as tables and latency plots. */
 @org.jspecify.annotations.NullMarked
 package io.corduroy.load.report;

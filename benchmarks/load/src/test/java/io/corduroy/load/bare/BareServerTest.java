@@ -3,7 +3,6 @@ package io.corduroy.load.bare;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.corduroy.load.Driver;
 import io.corduroy.load.Letter;
 import io.corduroy.load.Provider;
 import io.corduroy.load.Workload;
@@ -33,7 +32,7 @@ final class BareServerTest implements Provider.Arrivals {
 
     private static final int PRODUCERS = 6;
     private static final int MESSAGES = 20;
-    private static final Workload SMALL = Driver.workloadOf(List.of());
+    private static final Workload SMALL = Workload.of();
 
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final List<BareServer> servers = new ArrayList<>();
@@ -77,7 +76,7 @@ final class BareServerTest implements Provider.Arrivals {
     void storesEveryMessageAndPassesItOnInOrder(int bodyBytes) throws Exception {
         AtomicLong storedBytes = new AtomicLong();
         BareProvider client = clientOf(start(bytes -> storedBytes.addAndGet(bytes.remaining())));
-        Workload workload = Driver.workloadOf(List.of("body-bytes=" + bodyBytes));
+        Workload workload = Workload.of("body-bytes=" + bodyBytes);
         List<Letter> letters = new ArrayList<>();
 
         try (Provider.LoadConsumer consumer = client.inlet(workload, 0, this)) {
@@ -109,7 +108,7 @@ final class BareServerTest implements Provider.Arrivals {
     private static int produce(BareProvider client, Workload workload, int number) throws Exception {
         try (Provider.LoadProducer producer = client.outlet(workload, number)) {
             for (int i = 0; i < MESSAGES; i++) {
-                producer.send(new Letter(number, i, 0, false));
+                producer.send(new Letter(number, i, 0));
             }
         }
         return MESSAGES;
@@ -145,7 +144,7 @@ final class BareServerTest implements Provider.Arrivals {
 
     @Test
     void refusesAWorkloadThatItWouldMeasureWrongly() {
-        Workload windowed = Driver.workloadOf(List.of("style=WINDOW", "window=256"));
+        Workload windowed = Workload.of("style=WINDOW", "window=256");
 
         assertThatThrownBy(() -> clientOf(1).outlet(windowed, 0)).hasMessageContaining("only blocking sends");
     }

@@ -27,7 +27,7 @@ final class DriverCompilationTest {
     void theOptimizingCompilerGetsOtherCodeButNotTheGenerator(@TempDir Path directory) throws Exception {
         List<String> vm = new ArrayList<>(DriverCompilation.options(directory));
         vm.addAll(List.of("-Xbatch", "-XX:+PrintCompilation"));
-        List<String> command = ChildProcess.java(vm, List.of(Path.of(System.getProperty("java.class.path"))));
+        List<String> command = ChildProcess.java(vm, System.getProperty("java.class.path"));
         command.add(Generator.class.getName());
 
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();

@@ -2,25 +2,20 @@ package io.corduroy.load.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.load.Result;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringReader;
-import java.io.StringWriter;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
 import javax.xml.parsers.DocumentBuilderFactory;
-import org.junit.jupiter.api.BeforeEach;
+import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.w3c.dom.Document;
-import org.w3c.dom.Element;
-import org.w3c.dom.NodeList;
-import org.xml.sax.InputSource;
-import picocli.CommandLine;
 
 @Tag("slow")
 class ReportTest {
@@ -29,214 +24,94 @@ class ReportTest {
     @SuppressWarnings("NullAway.Init")
     private Path directory;
 
-    @SuppressWarnings("NullAway.Init")
-    private Written written;
+    /** A turn of one second, in which all messages have the same latency, and the server takes 50 ms. */
+    private static Run run(String contender, int round, int offered, int received, int latencyUs, int lost) {
+        Histogram latencies = new Histogram(3);
+        latencies.recordValueWithCount(latencyUs * 1_000L, received);
+        Result result = new Result(received, 1, lost, 0, 0, latencies);
+        return new Run("load", contender, round, offered, result, Map.of(Metric.SERVER_CPU, 50_000.0), "a \"b\"");
+    }
 
-    @BeforeEach
-    void measure() throws IOException {
-        written = new Written(directory);
-        for (int round = 1; round <= 2; round++) {
-            for (String scenario : List.of("blocking-1", "window-256")) {
-                written.right(scenario, "corduroy", round, 3_000).right(scenario, "artemis-nio", round, 1_000);
+    /** The console's output with single spaces. */
+    private String report(Results... scenarios) throws IOException {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        Report report = new Report(directory, new PrintStream(out, true, StandardCharsets.UTF_8));
+        for (Results results : scenarios) {
+            for (Run run : results.runs()) {
+                report.add(run);
             }
+            report.add(results);
         }
+        report.finish();
+        return out.toString(StandardCharsets.UTF_8).replaceAll(" +", " ");
     }
 
-    private String page() throws IOException {
-        int status = Report.commandLine().execute(written.file().toString());
-        assertThat(status).isZero();
-        return Files.readString(directory.resolve("report.html"));
-    }
-
-    /** Every element is closed and every text escaped, or this fails. */
-    private static Document parsed(String page) throws Exception {
-        return DocumentBuilderFactory.newInstance().newDocumentBuilder().parse(new InputSource(new StringReader(page)));
-    }
-
-    @Test
-    void theLatencyTableHasRatiosWithRangesAndNamesSaturatedBrokers() throws IOException {
-        String line =
-                "{\"scenario\":\"offered-8000\",\"contender\":\"%s\",\"round\":%d,\"offered\":8000,\"saturated\":%b,"
-                        + "\"p50us\":500,\"p99us\":%d}";
-        for (int round = 1; round <= 3; round++) {
-            written.append(line.formatted("corduroy", round, false, 1_000 * round))
-                    .append(line.formatted("artemis-nio", round, round > 1, 8_000));
-        }
-
-        assertThat(LatencyTable.of(written.read("corduroy")).replaceAll(" +", " "))
-                .contains("offered-8000 artemis-nio 2.00 ms 8.00 ms 1.00 × (1.00–1.00) 0.25 × (0.13–0.38) –"
-                        + " saturated: artemis-nio in 2 of 3\n")
-                .doesNotContain("blocking-1");
+    /** Fails unless the plot is well-formed XML. */
+    private String plot(String name) throws Exception {
+        DocumentBuilderFactory.newInstance()
+                .newDocumentBuilder()
+                .parse(directory.resolve(name).toFile());
+        return Files.readString(directory.resolve(name));
     }
 
     @Test
-    void theBareServerIsNoPeerButEachBrokerHasItsDistanceFromIt() throws IOException {
-        String line = "{\"scenario\":\"rate-1000\",\"contender\":\"%s\",\"round\":%d,\"offered\":1000,"
-                + "\"p50us\":%d,\"p99us\":%d}";
-        for (int round = 1; round <= 3; round++) {
-            written.append(line.formatted("corduroy", round, 300, 400 * round))
-                    .append(line.formatted("artemis-nio", round, 500, 2_000))
-                    .append(line.formatted("bare-server", round, 200, 400));
-        }
-        Results results = written.read("corduroy");
+    void ratiosAreTakenWithinTheRoundsThatBothHaveCompletedWithoutAFault() throws IOException {
+        Results results = new Results(
+                "load",
+                List.of(
+                        run("ours", 1, 0, 3_000, 100, 0),
+                        run("peer", 1, 0, 1_000, 100, 0),
+                        run("ours", 2, 0, 200, 100, 0), // a machine that is ten times slower does not matter
+                        run("peer", 2, 0, 100, 100, 0),
+                        run("ours", 3, 0, 2_500, 100, 0),
+                        run("peer", 3, 0, 9_000, 100, 7),
+                        run("ours", 4, 0, 2_500, 100, 0)));
 
-        assertThat(Ratio.of(results, "rate-1000", Metric.P99)).map(Ratio::peer).containsExactly("artemis-nio");
-        assertThat(LatencyTable.of(results).replaceAll(" +", " ")).endsWith("""
-                        rate-1000 bare-server 200 µs 400 µs
-                        rate-1000 corduroy 300 µs 800 µs 1.50 × (1.50–1.50) 2.00 × (1.00–3.00) –
-                        rate-1000 artemis-nio 500 µs 2.00 ms 2.50 × (2.50–2.50) 5.00 × (5.00–5.00) –
-                        """);
+        assertThat(report(results))
+                .contains("WRONG: lost 7, duplicates 0, out of order 0")
+                .contains("| messages/s | ours | 2,500 (200–3,000) | | |")
+                .contains("| | peer | 550 (100–1,000) | 2.50× (2.00–3.00) | peer WRONG in 1 of 3 |")
+                .contains("| server CPU/message | ours | 20.0 µs (16.7 µs–250 µs) |")
+                .doesNotContain("fsyncs");
+        assertThat(Files.readAllLines(directory.resolve("results.jsonl")).get(0))
+                .contains("\"per_second\":3000.0,")
+                .endsWith("\"settings\":\"a \\\"b\\\"\"}")
+                .doesNotContain("NaN");
     }
 
     @Test
-    void aPlotDrawsTheLimitAndLabelsEachBrokerWithItsDistance() throws Exception {
-        written.right("blocking-1", "bare-server", 1, 5_000);
-        Results results = written.read("corduroy");
+    void aFixedRateIsPlottedAndComparedWithTheBareServer() throws Exception {
+        Results results = new Results(
+                "rate",
+                List.of(
+                        run("ours", 1, 1_000, 1_000, 400, 0),
+                        run("a<b", 1, 1_000, 900, 1_600, 0),
+                        run("bare-server", 1, 1_000, 1_000, 200, 0)));
 
-        assertThat(PercentilePlot.of(results, "blocking-1").toString())
-                .contains("class=\"limit\"", ">corduroy 1.00 ×<", ">artemis-nio 1.00 ×<", ">bare-server<");
-        assertThat(PercentilePlot.of(results, "window-256").toString()).doesNotContain("limit", "×");
+        assertThat(report(results)).endsWith("""
+                | rate | ours | a<b | 0.25× | 0.25× | 0.25× | a<b saturated in 1 of 1 |
+                | rate | ours | bare-server | 2.00× | 2.00× | 2.00× | |
+                | rate | a<b | bare-server | 8.00× | 8.00× | 8.00× | a<b saturated in 1 of 1 |
+                """);
+        assertThat(plot("rate.svg"))
+                .contains("median limit", ">ours 2.00×<", ">a&lt;b 8.00×<", ">bare-server<", ">99.9<");
     }
 
     @Test
-    void aPageHasAPlotAndBarsForEachScenarioAndALineForEachProvider() throws Exception {
-        Document page = parsed(page());
+    void theMedianOfRoundsIsTakenAtEachPercentileThatTheSmallestResolves() {
+        List<Plot.Point> median = PercentilePlot.median(
+                List.of(run("ours", 1, 0, 100, 1, 0), run("ours", 2, 0, 5_000, 9, 0), run("ours", 3, 0, 5_000, 2, 0)));
 
-        assertThat(page.getElementsByTagName("section").getLength()).isEqualTo(2);
-        String text = page.getDocumentElement().getTextContent();
-        assertThat(text)
-                .contains("blocking-1", "window-256", "corduroy", "artemis-nio")
-                .contains("Latency by percentile, window-256", "messages/s, window-256")
-                .contains("✓ met", "3.00 ×", "≥ 2.0 ×")
-                .contains("Only 2 rounds")
-                .contains("a<b \"c\"");
-        assertThat(pathsOf(page, "median")).isEqualTo(4);
-        assertThat(pathsOf(page, "round")).isEqualTo(8);
+        assertThat(median).map(Plot.Point::us).containsOnly(2.0);
+        assertThat(median.get(median.size() - 1).at()).isEqualTo(100);
     }
 
     @Test
-    void severalOfferedRatesGiveAPlotWithALineForEachProvider() throws Exception {
-        for (String scenario : List.of("offered-2000", "offered-500")) {
-            written.right(scenario, "corduroy", 1, 500).right(scenario, "your-broker", 1, 500);
-        }
+    void severalOfferedRatesGiveAPlotByLoad() throws Exception {
+        report(
+                new Results("offered-2000", List.of(run("ours", 1, 2_000, 2_000, 900, 0))),
+                new Results("offered-500", List.of(run("ours", 1, 500, 500, 300, 0))));
 
-        assertThat(page()).contains("2000 messages a second");
-
-        assertThat(pathsOf(parsed(Files.readString(directory.resolve("offered.svg"))), "median"))
-                .isEqualTo(2);
-    }
-
-    private static long pathsOf(Document page, String kind) {
-        NodeList paths = page.getElementsByTagName("path");
-        return IntStream.range(0, paths.getLength())
-                .filter(i -> ((Element) paths.item(i)).getAttribute("class").equals(kind))
-                .count();
-    }
-
-    @Test
-    void aScenarioIsSaidInWordsAndAnUnknownOneOnlyByItsName() {
-        assertThat(ScenarioDescriptions.of("window-256"))
-                .isEqualTo("One producer with a CompletionListener and at most 256 messages unconfirmed.");
-        assertThat(ScenarioDescriptions.of("backlog-1-of-1000-cold"))
-                .startsWith("1000 queues with interleaved backlogs");
-        assertThat(ScenarioDescriptions.of("something else")).isEmpty();
-    }
-
-    @Test
-    void aStartIsDrawnByItsTimeAndWithoutPercentiles() throws Exception {
-        written.right("first-message", "corduroy", 1, 1);
-        Files.write(
-                directory.resolve("first-message-corduroy-1.hgrm"),
-                List.of(" 5000.0 0.000000000000 1 1.00", " 5000.0 1.000000000000 1"));
-
-        String text = parsed(page()).getDocumentElement().getTextContent();
-
-        assertThat(text).contains("Too few messages for percentiles", "p50: bar to the median");
-    }
-
-    @Test
-    void aProfileIsDrawnWithWhatEachMessageCosts() throws Exception {
-        Files.write(
-                directory.resolve("window-256-corduroy.server.collapsed"),
-                List.of("[loop tid=1];io/corduroy/log/OpenBatch.append 3", "[loop tid=1];a;tcp_sendmsg_[k] 1"));
-
-        String text = parsed(page()).getDocumentElement().getTextContent();
-
-        // 50 ms of the processor for 1,000 messages
-        assertThat(text).contains("log-engine", "75 %, 37.5 µs", "kernel: sockets", "25 %, 12.5 µs");
-    }
-
-    @Test
-    void aMissedTargetHasItsReason() throws Exception {
-        written.right("blocking-1", "corduroy", 1, 1_500).right("blocking-1", "corduroy", 2, 1_500);
-
-        String text = parsed(page()).getDocumentElement().getTextContent();
-
-        assertThat(text).contains("blocking-1, messages/s: 1.50 × instead of ≥ 2.0 ×", "Bottleneck: ", "Needed: ");
-    }
-
-    @Test
-    void aPageNeedsNothingFromElsewhere() throws IOException {
-        assertThat(page()).doesNotContain("<script", "http:", "https:", "src=", "@import", "url(");
-    }
-
-    @Test
-    void aWrongRunIsShownAsWrong() throws Exception {
-        written.losing("blocking-1", "artemis-nio", 2, 5_000);
-
-        String text = parsed(page()).getDocumentElement().getTextContent();
-
-        assertThat(text)
-                .contains("1 of 8 runs were wrong")
-                .contains("artemis-nio ✗")
-                .contains("1 of 2 rounds ✗ wrong")
-                .contains("WRONG: artemis-nio in blocking-1, round 2: lost 7, duplicates 0, out of order 0");
-    }
-
-    @Test
-    void whereEveryRoundIsWrongThereIsNoMetric() throws Exception {
-        written.losing("blocking-1", "corduroy", 1, 5_000).losing("blocking-1", "corduroy", 2, 5_000);
-
-        String text = parsed(page()).getDocumentElement().getTextContent();
-
-        assertThat(text).contains("✗ wrong").contains("– (2 of 2 rounds ✗ wrong)");
-    }
-
-    @Test
-    void namesCannotBreakThePage() throws Exception {
-        Run run = new Run("<script>&\"'", "corduroy", "1", Map.of("perSecond", 1), Percentiles.NONE);
-
-        Document page = parsed(
-                new Page(new Results("corduroy", List.of(run), Map.of()), Map.of("a&b", "<c>"), List.of("]]>")).html());
-
-        assertThat(page.getElementsByTagName("script").getLength()).isZero();
-        assertThat(page.getDocumentElement().getTextContent()).contains("<script>&\"'", "<c>", "]]>");
-    }
-
-    @Test
-    void aTableStandsBetweenItsComments() throws IOException {
-        String table = MarkdownTable.of(
-                written.read("corduroy"), Map.of("processor", "a fast one"), List.of("believe nothing"));
-
-        assertThat(table.lines())
-                .startsWith(MarkdownTable.BEGIN)
-                .endsWith(MarkdownTable.END)
-                .contains(
-                        "| blocking-1 | messages/s | 3.00 × (3.00–3.00) | ≥ 2.0 × | ✓ met | 3,000 | 1,000 artemis-nio |")
-                .contains("processor: a fast one.", "* believe nothing");
-    }
-
-    @Test
-    void whatCannotBeReportedIsSaid() {
-        assertThat(said("--ours", "nobody", written.file().toString()))
-                .contains("no results for nobody, only for [corduroy, artemis-nio]");
-        assertThat(said(directory.resolve("none.jsonl").toString())).contains("none.jsonl does not exist");
-    }
-
-    private static String said(String... args) {
-        StringWriter said = new StringWriter();
-        CommandLine report = Report.commandLine().setErr(new PrintWriter(said, true));
-        assertThat(report.execute(args)).isEqualTo(1);
-        return said.toString();
+        assertThat(plot("offered.svg")).containsPattern("median c0\" d=\"M60 [\\d.]+L324 ");
     }
 }

@@ -1,2 +1,0 @@
-/** Eclipse OpenMQ, set up as its documentation says. */
-package io.corduroy.contender;
