@@ -4,12 +4,10 @@ import static io.corduroy.harness.AmqpClient.sender;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.harness.AmqpClient;
+import io.corduroy.harness.TcpProxy;
 import jakarta.jms.MessageProducer;
 import jakarta.jms.Session;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.net.Socket;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.qpid.jms.JmsConnectionFactory;
@@ -63,34 +61,14 @@ class ResendTest extends ListenerFixture {
     }
 
     private int startProxy() throws IOException {
-        ServerSocket proxy = closedLater(new ServerSocket(0, 5, InetAddress.getLoopbackAddress()));
-        new Thread(() -> {
-                    try {
-                        while (true) {
-                            Socket client = proxy.accept();
-                            Socket server =
-                                    new Socket(address().getAddress(), address().getPort());
-                            new Thread(() -> copy(client, server, new AtomicBoolean())).start();
-                            new Thread(() -> copy(server, client, losesNextResponse)).start();
-                        }
-                    } catch (IOException e) {
-                        // the test has ended
-                    }
-                })
-                .start();
-        return proxy.getLocalPort();
-    }
-
-    private static void copy(Socket from, Socket to, AtomicBoolean breaks) {
-        try (from;
-                to) {
-            to.setTcpNoDelay(true);
-            byte[] bytes = new byte[8192];
-            for (int count; (count = from.getInputStream().read(bytes)) > 0 && !breaks.getAndSet(false); ) {
-                to.getOutputStream().write(bytes, 0, count);
+        TcpProxy proxy = closedLater(new TcpProxy(address().getPort()));
+        proxy.toClient().filter((connection, bytes) -> {
+            boolean lost = losesNextResponse.getAndSet(false);
+            if (lost) {
+                connection.cut();
             }
-        } catch (IOException e) {
-            // the other direction has closed the sockets
-        }
+            return !lost;
+        });
+        return proxy.port();
     }
 }

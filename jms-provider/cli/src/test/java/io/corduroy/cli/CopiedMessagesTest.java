@@ -7,6 +7,7 @@ import io.corduroy.client.AdminConnection;
 import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.harness.Await;
 import io.corduroy.harness.Delay;
+import io.corduroy.harness.TcpProxy;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.MetadataImage;
@@ -109,10 +110,10 @@ class CopiedMessagesTest {
 
     @Test
     void aWildcardSubscriberThatLearnsLateOfAnAddedPartitionMissesNothing() throws Exception {
-        try (HoldingRelay relay = new HoldingRelay(url);
-                Connection slow = connect(relay.url())) {
+        try (TcpProxy proxy = new TcpProxy(url);
+                Connection slow = connect(proxy.url())) {
             MessageConsumer subscriber = slow.createSession().createConsumer(session.createTopic("VirtualTopic.*"));
-            relay.holdResponses(1_500);
+            proxy.toClient().holdForMs(1_500);
             createTopicOnAddedPartition();
             String id = publish();
 
@@ -122,8 +123,8 @@ class CopiedMessagesTest {
 
     @Test
     void aWildcardSubscriberThatMissedMessagesOfAnAddedPartitionIsTold() throws Exception {
-        try (HoldingRelay relay = new HoldingRelay(url);
-                Connection absent = connect(relay.url())) {
+        try (TcpProxy proxy = new TcpProxy(url);
+                Connection absent = connect(proxy.url())) {
             CompletableFuture<JMSException> told = new CompletableFuture<>();
             absent.setExceptionListener(e -> {
                 if (!"MESSAGES_MISSED".equals(e.getErrorCode())) { // the gap on the original partitions
@@ -134,10 +135,11 @@ class CopiedMessagesTest {
                     .createConsumer(session.createTopic("VirtualTopic.*"))
                     .setMessageListener(message -> {});
             MessageConsumer polling = absent.createSession().createConsumer(session.createTopic("VirtualTopic.*"));
-            relay.disconnect();
+            proxy.hold();
+            proxy.cut();
             createTopicOnAddedPartition();
             publish();
-            relay.acceptNext();
+            proxy.release();
 
             assertThat(told.get()).hasMessageContainingAll("may have missed messages", "VirtualTopic.*");
             assertThatThrownBy(() -> next(polling)).hasMessageContaining("may have missed messages");

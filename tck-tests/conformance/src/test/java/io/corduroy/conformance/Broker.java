@@ -1,6 +1,7 @@
 package io.corduroy.conformance;
 
 import io.corduroy.client.CorduroyXAConnectionFactory;
+import io.corduroy.harness.TcpProxy;
 import io.corduroy.server.Node;
 import io.corduroy.server.config.NodeConfig;
 import jakarta.jms.Connection;
@@ -92,6 +93,14 @@ final class Broker implements AutoCloseable {
         connections.add(connection);
         connection.start();
         return connection;
+    }
+
+    /** A proxy that passes 16 KiB per millisecond to a broker that is reached over TCP, and buffers little. */
+    TcpProxy slowUplink() throws IOException {
+        TcpProxy proxy = new TcpProxy(factory.getUrl());
+        proxy.limitReceiveBuffer(16 << 10);
+        proxy.toServer().throttle((16 << 10) * 1_000);
+        return proxy;
     }
 
     /** The metric of a broker that is reached over TCP. */

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.corduroy.client.AdminConnection;
 import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.client.CorduroyQueue;
+import io.corduroy.harness.Await;
+import io.corduroy.harness.TcpProxy;
 import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminVerb;
@@ -20,7 +22,6 @@ import jakarta.jms.Queue;
 import jakarta.jms.Session;
 import jakarta.jms.Topic;
 import java.io.IOException;
-import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -152,7 +153,7 @@ class MultiplexingTest {
     @ParameterizedTest
     @ValueSource(ints = {DeliveryMode.PERSISTENT, DeliveryMode.NON_PERSISTENT})
     void aConsumerLeavesASaturatedSocketAndGetsEachMessageOnceInOrder(int deliveryMode) throws Exception {
-        try (SlowUplink uplink = new SlowUplink(URI.create(factory.getUrl()).getPort())) {
+        try (TcpProxy uplink = broker.slowUplink()) {
             factory.setUrl(uplink.url());
             connectAll();
             Connection direct = broker.connect();
@@ -192,7 +193,7 @@ class MultiplexingTest {
     @CsvSource({"true, neighbor", "true, itself", "false, itself"})
     void behindBulkDataTheNextMessageWaitsUntilTheBrokerHasTheAcknowledgment(String multiplex, String sender)
             throws Exception {
-        try (SlowUplink uplink = new SlowUplink(URI.create(factory.getUrl()).getPort())) {
+        try (TcpProxy uplink = broker.slowUplink()) {
             factory.setUrl(uplink.url());
             factory.setOption("multiplex", multiplex);
             connectAll();
@@ -215,13 +216,13 @@ class MultiplexingTest {
             assertThat(seen.take().getBody(String.class)).isEqualTo("first");
             receiving.createProducer(queue); // a round trip, during which the prefetch fills
 
-            uplink.setStalled(true);
+            uplink.toServer().holdAfter(256); // a short frame may come before the bulk data
             producer.send(bulk.createTextMessage("x".repeat(20_000)));
-            uplink.awaitStalledData();
+            Await.until("the bulk data is held", uplink.toServer()::isHolding);
             stalled.countDown();
 
             assertThat(seen.poll(500, TimeUnit.MILLISECONDS)).isNull();
-            uplink.setStalled(false);
+            uplink.release();
             assertThat(seen.take().getBody(String.class)).isEqualTo("second");
             closeAll();
         }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.conformance.Broker.Reach;
+import io.corduroy.harness.TcpProxy;
 import jakarta.jms.Connection;
 import jakarta.jms.DeliveryMode;
 import jakarta.jms.JMSException;
@@ -14,7 +15,6 @@ import jakarta.jms.Queue;
 import jakarta.jms.Session;
 import jakarta.jms.Topic;
 import java.lang.management.ManagementFactory;
-import java.net.URI;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,8 +29,7 @@ class SendWindowTest {
     @Test
     void aPublisherDoesNotWaitForConfirmationsBesideAConsumer() throws Exception {
         try (Broker broker = Broker.reached(Reach.TCP);
-                SlowUplink uplink =
-                        new SlowUplink(URI.create(broker.factory.getUrl()).getPort());
+                TcpProxy uplink = broker.slowUplink();
                 Connection connection = new CorduroyConnectionFactory(uplink.url()).createConnection()) {
             connection.start();
             Session session = connection.createSession();
@@ -40,7 +39,7 @@ class SendWindowTest {
             producer.setDeliveryMode(DeliveryMode.NON_PERSISTENT);
             producer.send(session.createMessage());
             assertThat(neighbor.receive(30_000)).isNotNull();
-            uplink.setStalled(true);
+            uplink.toServer().hold();
             long before = waits();
 
             for (int i = 0; i < 1_000; i++) {
@@ -48,7 +47,7 @@ class SendWindowTest {
             }
 
             long waited = waits() - before;
-            uplink.setStalled(false);
+            uplink.release();
             assertThat(waited).as("waits of the sending thread").isZero();
         }
     }
@@ -59,8 +58,7 @@ class SendWindowTest {
     void aConsumerDoesNotWaitForAFullSendWindowAfterEveryMessage(int mode) throws Exception {
         int jobs = 30;
         try (Broker broker = Broker.reached(Reach.TCP);
-                SlowUplink uplink =
-                        new SlowUplink(URI.create(broker.factory.getUrl()).getPort());
+                TcpProxy uplink = broker.slowUplink();
                 Connection connection = new CorduroyConnectionFactory(uplink.url()).createConnection()) {
             connection.start();
             Session publishing = connection.createSession();

@@ -8,6 +8,7 @@ import io.corduroy.conformance.Broker.Reach;
 import io.corduroy.conformance.Receiver.Way;
 import io.corduroy.harness.Await;
 import io.corduroy.harness.Delay;
+import io.corduroy.harness.TcpProxy;
 import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
 import jakarta.jms.Message;
@@ -39,7 +40,7 @@ class SlowDownloadTest {
     SlowDownloadTest() throws IOException {}
 
     /** Workers that share a link and a queue. */
-    private record Site(String name, SlowDownlink link, List<Receiver> workers) {
+    private record Site(String name, TcpProxy link, List<Receiver> workers) {
         List<byte[]> bodies() {
             return workers.stream().flatMap(each -> each.bodies.stream()).toList();
         }
@@ -92,7 +93,7 @@ class SlowDownloadTest {
     void aConnectionThatIsStoppedDuringATransferKeepsNoMessage(Way way, int sizeBytes) throws Exception {
         Site site = site(way, 1, 400_000, "&closeTimeoutMs=2000");
         send(way.name(), 3, bodyOf(sizeBytes, false), "");
-        Await.until("the transfer has begun", () -> site.link.carriedBytes() > 50_000);
+        Await.until("the transfer has begun", () -> site.link.toClient().carriedBytes() > 50_000);
 
         site.workers.get(0).stopConnection();
 
@@ -138,7 +139,7 @@ class SlowDownloadTest {
     void aBodyOfAnotherTypeIsNotDownloadedAgain() throws Exception {
         byte[] body = bodyOf(2 * MIB, false);
         send("orders", 1, body, "");
-        try (SlowDownlink link = new SlowDownlink(broker.factory.getUrl(), 50_000_000);
+        try (TcpProxy link = slowDownlink(50_000_000);
                 JMSContext context =
                         new CorduroyConnectionFactory(link.url() + "?largeMessageBytes=0").createContext()) {
             JMSConsumer consumer = context.createConsumer(context.createQueue("orders"));
@@ -147,7 +148,7 @@ class SlowDownloadTest {
                     .isThrownBy(() -> consumer.receiveBody(String.class));
 
             assertThat(consumer.receiveBody(byte[].class)).isEqualTo(body);
-            assertThat(link.carriedBytes()).isLessThan(3L * MIB);
+            assertThat(link.toClient().carriedBytes()).isLessThan(3L * MIB);
         }
     }
 
@@ -155,7 +156,7 @@ class SlowDownloadTest {
     @CsvSource({"true, true", "true, false", "false, true", "false, false"})
     void aCloseDuringADownloadUsesUpNoDeliveryAttempt(boolean listens, boolean closesConsumer) throws Exception {
         send("orders", 1, new byte[30 * MIB], "");
-        try (SlowDownlink link = new SlowDownlink(broker.factory.getUrl(), 200_000);
+        try (TcpProxy link = slowDownlink(200_000);
                 JMSContext healthy = broker.factory.createContext()) {
             CompletableFuture<@Nullable Message> shown = new CompletableFuture<>();
             JMSContext slow = new CorduroyConnectionFactory(link.url() + "?closeTimeoutMs=500").createContext();
@@ -165,7 +166,7 @@ class SlowDownloadTest {
             } else {
                 new Thread(() -> shown.complete(consumer.receive()), "receiver").start();
             }
-            Await.until("the download has begun", 60_000, () -> link.carriedBytes() > 50_000);
+            Await.until("the download has begun", 60_000, () -> link.toClient().carriedBytes() > 50_000);
 
             if (closesConsumer) {
                 consumer.close();
@@ -181,10 +182,11 @@ class SlowDownloadTest {
     @Test
     void aCloseDuringADownloadForAServerSessionUsesUpNoDeliveryAttempt() throws Exception {
         send("orders", 1, new byte[30 * MIB], "");
-        try (SlowDownlink link = new SlowDownlink(broker.factory.getUrl(), 200_000);
+        try (TcpProxy link = slowDownlink(200_000);
                 JMSContext healthy = broker.factory.createContext()) {
             try (Receiver slow = new Receiver(Way.CONNECTION_CONSUMER, link.url() + "?closeTimeoutMs=500", "orders")) {
-                Await.until("the download has begun", 60_000, () -> link.carriedBytes() > 50_000);
+                Await.until(
+                        "the download has begun", 60_000, () -> link.toClient().carriedBytes() > 50_000);
                 assertThat(slow.bodies).isEmpty();
             }
 
@@ -209,12 +211,18 @@ class SlowDownloadTest {
         }
     }
 
+    private TcpProxy slowDownlink(int bytesPerSecond) throws IOException {
+        TcpProxy link = new TcpProxy(broker.factory.getUrl());
+        link.toClient().throttle(bytesPerSecond);
+        return link;
+    }
+
     private Site site(Way way, int workerCount, int bytesPerSecond) throws Exception {
         return site(way, workerCount, bytesPerSecond, "");
     }
 
     private Site site(Way way, int workerCount, int bytesPerSecond, String options) throws Exception {
-        SlowDownlink link = new SlowDownlink(broker.factory.getUrl(), bytesPerSecond);
+        TcpProxy link = slowDownlink(bytesPerSecond);
         List<Receiver> workers = new ArrayList<>();
         for (int i = 0; i < workerCount; i++) {
             workers.add(new Receiver(way, link.url() + "?largeMessageBytes=1000000" + options, way.name()));
@@ -231,7 +239,7 @@ class SlowDownloadTest {
         while (!running.isEmpty()) {
             Delay.forMs(20);
             for (Site site : List.copyOf(running)) {
-                long carriedBytes = site.link.carriedBytes();
+                long carriedBytes = site.link.toClient().carriedBytes();
                 if (site.bodies().size() >= count
                         || carriedBytes > limitBytes
                         || !site.failures().isEmpty()) {

@@ -3,9 +3,9 @@ package io.corduroy.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.client.CorduroyConnectionFactory;
-import io.corduroy.faults.interleavings.CuttingProxy;
 import io.corduroy.harness.BrokerProcess;
 import io.corduroy.harness.Delay;
+import io.corduroy.harness.TcpProxy;
 import jakarta.jms.BytesMessage;
 import jakarta.jms.Connection;
 import jakarta.jms.MessageConsumer;
@@ -15,7 +15,6 @@ import jakarta.jms.Session;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -119,12 +118,14 @@ class LargeFileTest {
     }
 
     /** A body is downloaded inside {@code receive()}, so only its link can stop a receiver in the middle. */
-    private CuttingProxy linkHoldingAfter(long bytes) throws IOException {
-        return new CuttingProxy(URI.create(broker.url()).getPort(), bytes);
+    private TcpProxy linkHoldingAfter(long bytes) throws IOException {
+        TcpProxy link = new TcpProxy(broker.url());
+        link.toClient().holdAfter(bytes);
+        return link;
     }
 
-    private ClientProcess receiverOver(CuttingProxy link, Path copy) throws IOException {
-        return new ClientProcess(temporary, "receive", "corduroy://127.0.0.1:" + link.port(), QUEUE, copy.toString());
+    private ClientProcess receiverOver(TcpProxy link, Path copy) throws IOException {
+        return new ClientProcess(temporary, "receive", link.url(), QUEUE, copy.toString());
     }
 
     private void report(String what, String done, ClientProcess client) {
@@ -150,12 +151,12 @@ class LargeFileTest {
             String done = sender.await("done", TIMEOUT_MS);
             report("sent, the server killed in the middle:", done, sender);
         }
-        try (CuttingProxy link = linkHoldingAfter(SIZE / 2);
+        try (TcpProxy link = linkHoldingAfter(SIZE / 2);
                 ClientProcess receiver = receiverOver(link, copy)) {
             receiver.awaitSpilled(SIZE / 4, TIMEOUT_MS);
             receiver.kill();
         }
-        try (CuttingProxy link = linkHoldingAfter(SIZE * 3 / 4);
+        try (TcpProxy link = linkHoldingAfter(SIZE * 3 / 4);
                 ClientProcess receiver = receiverOver(link, copy)) {
             receiver.awaitSpilled(SIZE / 2, TIMEOUT_MS);
             broker.kill();

@@ -6,8 +6,8 @@ import io.corduroy.comparison.Party.Arrival;
 import io.corduroy.comparison.Party.Inbox;
 import io.corduroy.comparison.Scenario.Interruption;
 import io.corduroy.comparison.Scenario.Reading;
-import io.corduroy.features.Relay;
 import io.corduroy.harness.Await;
+import io.corduroy.harness.TcpProxy;
 import jakarta.jms.JMSException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -162,15 +162,15 @@ final class ScenarioRun {
         int count = 4;
         send(count);
         boolean reconnects = scenario.interruption() == Interruption.FAILOVER;
-        try (Relay relay = new Relay(scenario.receiver().portOn(stage.broker()))) {
-            Party receiver = keep(scenario.receiver().connect(relay.port(), scenario.receiverOptions(), reconnects));
+        try (TcpProxy proxy = new TcpProxy(scenario.receiver().portOn(stage.broker()))) {
+            Party receiver = keep(scenario.receiver().connect(proxy.port(), scenario.receiverOptions(), reconnects));
             Inbox inbox = receiver.open(queue, null);
             Arrival first = inbox.next(waitMs);
             if (first == null) {
                 return "lost";
             }
             compare(first, letter(0));
-            relay.cut();
+            proxy.cut();
             if (!reconnects) {
                 Outcomes.of(this::closeParties);
                 inbox = receiver().open(queue, null);

@@ -2,6 +2,7 @@ package io.corduroy.features;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.harness.TcpProxy;
 import jakarta.jms.Connection;
 import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;
@@ -204,13 +205,13 @@ abstract class CommonFeatures extends FeatureFixture {
 
     @Test
     void aConsumerContinuesAfterItsConnectionIsCut() throws Exception {
-        try (Relay relay = new Relay(broker.port());
+        try (TcpProxy proxy = new TcpProxy(broker.port());
                 Connection connection =
-                        connect(dialect().reconnecting().replace("PORT", Integer.toString(relay.port())))) {
+                        connect(dialect().reconnecting().replace("PORT", Integer.toString(proxy.port())))) {
             MessageConsumer consumer =
                     connection.createSession(false, Session.AUTO_ACKNOWLEDGE).createConsumer(queue);
 
-            relay.cut();
+            proxy.cut();
             send(queue, "after");
 
             expect(consumer, "after");

@@ -3,6 +3,7 @@ package io.corduroy.faults.interleavings;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.client.CorduroyConnectionFactory;
+import io.corduroy.harness.TcpProxy;
 import io.corduroy.server.Node;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.transport.LocalPorts;
@@ -60,14 +61,13 @@ class InterleavingsTest {
         SplittableRandom seeds = new SplittableRandom(Long.getLong("seed", System.nanoTime()));
         port = LocalPorts.reserve();
         startNode();
-        try (CuttingProxy proxy = new CuttingProxy(port)) {
-            CorduroyConnectionFactory factory =
-                    new CorduroyConnectionFactory("corduroy://localhost:" + proxy.port() + "?connectAttempts=50");
+        try (TcpProxy proxy = new TcpProxy(port)) {
+            CorduroyConnectionFactory factory = new CorduroyConnectionFactory(proxy.url() + "?connectAttempts=50");
             CorduroyConnectionFactory undisturbed = new CorduroyConnectionFactory("corduroy://localhost:" + port);
             Interleaving.World world = new Interleaving.World() {
                 @Override
                 public void cut() {
-                    proxy.cut();
+                    proxy.reset();
                 }
 
                 @Override

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.harness.Delay;
+import io.corduroy.harness.TcpProxy;
 import io.corduroy.server.Node;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.transport.LocalPorts;
@@ -26,18 +27,17 @@ class TemporaryQueuesTest {
         AtomicBoolean over = new AtomicBoolean();
         AtomicInteger cutsLeft = new AtomicInteger();
         try (Node node = Node.start(NodeConfig.defaults().with("listen.address", "localhost:" + port, "test"));
-                CuttingProxy proxy = new CuttingProxy(port)) {
+                TcpProxy proxy = new TcpProxy(port)) {
             node.listen();
             Thread cutter = new Thread(() -> {
                 while (!over.get()) {
                     Delay.forMs(7);
                     if (cutsLeft.getAndDecrement() > 0) {
-                        proxy.cut();
+                        proxy.reset();
                     }
                 }
             });
-            try (Connection connection =
-                    new CorduroyConnectionFactory("corduroy://localhost:" + proxy.port()).createConnection()) {
+            try (Connection connection = new CorduroyConnectionFactory(proxy.url()).createConnection()) {
                 Session session = connection.createSession();
                 cutter.start();
 

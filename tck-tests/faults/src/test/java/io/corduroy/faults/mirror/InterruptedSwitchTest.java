@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.harness.Await;
 import io.corduroy.harness.CommandProcess;
+import io.corduroy.harness.TcpProxy;
 import io.corduroy.protocol.mirror.MirrorRequest;
 import jakarta.jms.JMSException;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Path;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -28,7 +28,8 @@ class InterruptedSwitchTest {
     private final Path directory = Site.workDirectory("interrupted-switch-");
     private final Site east = new Site(directory.resolve("east"), 1, PARTITIONS);
     private final Site west = new Site(directory.resolve("west"), 1, PARTITIONS);
-    private final DelayingRelay link = new DelayingRelay(URI.create(east.url()).getPort(), 0);
+    private final TcpProxy link = new TcpProxy(east.url());
+    private final HeldResponses responses = new HeldResponses(link);
     private final MirrorProcess mirror;
     private final Applications applications;
 
@@ -72,9 +73,9 @@ class InterruptedSwitchTest {
     }
 
     private void timeOut() throws Exception {
-        link.holdResponsesFrom(MirrorRequest.BeginSwitch.class);
+        responses.holdFrom(MirrorRequest.BeginSwitch.class);
         CommandProcess late = mirror.run("switch", "--timeout", "5s");
-        link.release();
+        responses.release();
 
         assertThat(late.status()).as(late.output()).isEqualTo(FAILED);
         assertThat(late.errors()).contains("did not finish in time");
@@ -99,13 +100,13 @@ class InterruptedSwitchTest {
 
     /** The request reaches the source, and the mirror never gets the response. */
     private void killTheMirrorAfter(Class<? extends MirrorRequest> request) throws Exception {
-        link.holdResponsesFrom(request);
+        responses.holdFrom(request);
         FutureTask<CommandProcess> command = new FutureTask<>(() -> mirror.run("switch", "--timeout", "4m"));
         new Thread(command, "switch").start();
-        Await.until("the source has responded", link::holdsAResponse);
+        Await.until("the source has responded", responses::holdsOne);
         Await.until("the source is fenced", this::isFenced);
         mirror.process().kill();
-        link.release();
+        responses.release();
 
         assertThat(command.get().status()).isEqualTo(FAILED);
         assertThat(command.get().errors()).contains("the mirror has stopped");

@@ -7,9 +7,10 @@ import io.corduroy.faults.QueuesByPartition;
 import io.corduroy.faults.Workers;
 import io.corduroy.harness.BrokerProcess;
 import io.corduroy.harness.Delay;
+import io.corduroy.harness.TcpProxy;
 import io.corduroy.transport.LocalPorts;
 import java.io.IOException;
-import java.net.URI;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -82,11 +83,11 @@ class MirrorBenchmark {
                 MirrorProcess mirror =
                         new MirrorProcess(PRIORITY, JVM_OPTIONS, LocalPorts.reserve(), far.resolve("data"))) {
             source.start();
-            Process relay = startRelay(source);
+            Process link = startLink(source);
             try (MeasuredLoad load = new MeasuredLoad(source.url(), new QueuesByPartition(PARTITIONS).onEach("load"))) {
-                runRounds(load, mirror, relay.inputReader(UTF_8).readLine());
+                runRounds(load, mirror, link.inputReader(UTF_8).readLine());
             } finally {
-                relay.destroyForcibly();
+                link.destroyForcibly();
             }
             assertThat(mirror.metric("copies_total"))
                     .as("copies of whole logs, which would distort the rounds")
@@ -99,12 +100,27 @@ class MirrorBenchmark {
         printMedians();
     }
 
-    private static Process startRelay(BrokerProcess source) throws IOException {
+    /** Takes the source's URL and the delay in milliseconds, prints its own URL, and runs until its input ends. */
+    static final class DistantLink {
+        private DistantLink() {}
+
+        public static void main(String[] arguments) throws IOException {
+            try (TcpProxy proxy = new TcpProxy(arguments[0])) {
+                long delayNs = TimeUnit.MILLISECONDS.toNanos(Long.parseLong(arguments[1]));
+                proxy.toServer().delayNs(delayNs);
+                proxy.toClient().delayNs(delayNs);
+                System.out.println(proxy.url());
+                System.in.transferTo(OutputStream.nullOutputStream());
+            }
+        }
+    }
+
+    private static Process startLink(BrokerProcess source) throws IOException {
         List<String> command = new ArrayList<>(PRIORITY);
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(List.of("-Xmx128m", "-XX:+UseSerialGC", "-cp", System.getProperty("java.class.path")));
-        command.add(DelayingRelay.class.getName());
-        command.addAll(List.of("" + URI.create(source.url()).getPort(), "" + DELAY_MS));
+        command.add(DistantLink.class.getName());
+        command.addAll(List.of(source.url(), "" + DELAY_MS));
         return new ProcessBuilder(command)
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();

@@ -3,6 +3,7 @@ package io.corduroy.faults.model;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.harness.Delay;
+import io.corduroy.harness.TcpProxy;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.TextMessage;
@@ -39,14 +40,14 @@ final class Faults {
 
     private final SplittableRandom random;
     private final ExecutorService threads;
-    private final @Nullable Relay relay;
+    private final @Nullable TcpProxy proxy;
     private final List<String> trace;
     private volatile @Nullable Thread calling;
 
-    Faults(SplittableRandom random, ExecutorService threads, @Nullable Relay relay, List<String> trace) {
+    Faults(SplittableRandom random, ExecutorService threads, @Nullable TcpProxy proxy, List<String> trace) {
         this.random = random;
         this.threads = threads;
-        this.relay = relay;
+        this.proxy = proxy;
         this.trace = trace;
     }
 
@@ -57,7 +58,7 @@ final class Faults {
 
     /** Makes a call; returns its exception if an injected interrupt or a timeout ended it. */
     Optional<JMSException> attempt(String name, Call call) throws Exception {
-        Kind kind = Kind.values()[random.nextInt(relay == null ? 3 : Kind.values().length)];
+        Kind kind = Kind.values()[random.nextInt(proxy == null ? 3 : Kind.values().length)];
         if (kind == Kind.CUT && name.endsWith("connection")) {
             kind = Kind.STALL; // only an open connection reconnects
         }
@@ -90,10 +91,13 @@ final class Faults {
                 return soon(caller::interrupt);
             }
             case CUT -> {
-                return soon(Objects.requireNonNull(relay)::cut);
+                return soon(Objects.requireNonNull(proxy)::cut);
             }
             case INTERRUPT_BEFORE -> caller.interrupt();
-            case STALL -> Objects.requireNonNull(relay).stall(5);
+            case STALL -> {
+                Objects.requireNonNull(proxy).toServer().holdForMs(5);
+                proxy.toClient().holdForMs(5);
+            }
             case NONE -> {}
         }
         return CompletableFuture.completedFuture(kind);
@@ -139,7 +143,7 @@ final class Faults {
     /** Another provider's message, one method of which throws. */
     static Message throwingIn(String method, TextMessage message) {
         return (Message) Proxy.newProxyInstance(
-                Faults.class.getClassLoader(), new Class<?>[] {TextMessage.class}, (proxy, called, arguments) -> {
+                Faults.class.getClassLoader(), new Class<?>[] {TextMessage.class}, (self, called, arguments) -> {
                     if (called.getName().equals(method)) {
                         throw new Injected();
                     }

@@ -8,6 +8,7 @@ import io.corduroy.client.AdminConnection;
 import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.client.CorduroyXAConnectionFactory;
 import io.corduroy.harness.Await;
+import io.corduroy.harness.TcpProxy;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.server.Node;
 import io.corduroy.server.config.NodeConfig;
@@ -41,7 +42,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Runs {@code -Dhistories} histories, from seed {@code -Dmodel.seed} on, concurrently against in-memory brokers with four
- * partitions. One in four connects over TCP, through a relay that stalls and drops the connection.
+ * partitions. One in four connects over TCP, through a proxy that stalls and drops the connection.
  */
 @Tag("slow")
 @Timeout(value = 3, unit = TimeUnit.HOURS)
@@ -142,8 +143,8 @@ class JmsModelTest {
                 long seed = FIRST_SEED + i;
                 List<String> trace = new CopyOnWriteArrayList<>();
                 Future<?> history = threads.submit(() -> {
-                    try (Relay relay = seed % 4 == 0 ? new Relay(port, threads) : null) {
-                        run(seed, relay == null ? embedded : remote, relay, trace);
+                    try (TcpProxy proxy = seed % 4 == 0 ? new TcpProxy(port) : null) {
+                        run(seed, proxy == null ? embedded : remote, proxy, trace);
                     }
                     return seed;
                 });
@@ -163,15 +164,15 @@ class JmsModelTest {
         }
     }
 
-    private void run(long seed, AdminConnection admin, @Nullable Relay relay, List<String> trace) throws Exception {
+    private void run(long seed, AdminConnection admin, @Nullable TcpProxy proxy, List<String> trace) throws Exception {
         SplittableRandom random = new SplittableRandom(seed);
         String options = "sendWindow=" + (1 + random.nextInt(3)) + "&prefetch="
                 + List.of(0, 1, 3, 256).get(random.nextInt(4)) + "&ackSync=" + (random.nextInt(4) == 0)
                 + (random.nextInt(3) == 0 && SEND_TIMEOUT_MS > 0 ? "&sendTimeoutMs=" + SEND_TIMEOUT_MS : "");
         trace.add(options);
         CorduroyXAConnectionFactory factory =
-                new CorduroyXAConnectionFactory((relay == null ? EMBEDDED + "&" : relay.url() + "?") + options);
-        Faults faults = new Faults(random.split(), threads, relay, trace);
+                new CorduroyXAConnectionFactory((proxy == null ? EMBEDDED + "&" : proxy.url() + "?") + options);
+        Faults faults = new Faults(random.split(), threads, proxy, trace);
         List<XAConnection> opened = new ArrayList<>();
         while (opened.isEmpty()) {
             faults.attempt("open connection", () -> opened.add(factory.createXAConnection()));

@@ -1,17 +1,14 @@
 package io.corduroy.faults.openwire;
 
-import java.io.DataInputStream;
+import io.corduroy.harness.Delay;
+import io.corduroy.harness.ProxyConnection;
+import io.corduroy.harness.TcpProxy;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.net.Socket;
 import java.nio.ByteBuffer;
-import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.activemq.command.CommandTypes;
 
-/** A proxy that ends one OpenWire connection instead of passing a certain frame on. */
+/** Makes a proxy end one OpenWire connection instead of passing a certain frame on. */
 final class FrameCutter implements AutoCloseable {
     /** Which frames are counted, and what the server notices. */
     enum Loss {
@@ -26,19 +23,21 @@ final class FrameCutter implements AutoCloseable {
     private static final int PAUSE_MS = 300;
     private static final int SLOW_FRAMES = 3;
 
-    private final ServerSocket listener = new ServerSocket(0, 8, InetAddress.getLoopbackAddress());
-    private final List<Socket> sockets = new CopyOnWriteArrayList<>();
+    private final TcpProxy proxy;
+    private final AtomicInteger slowFramesLeft = new AtomicInteger(SLOW_FRAMES);
     private final AtomicInteger remaining = new AtomicInteger(Integer.MAX_VALUE);
     private final Loss loss;
     private volatile boolean cut;
 
     FrameCutter(int port, Loss loss) throws IOException {
         this.loss = loss;
-        start(() -> accept(port));
+        proxy = new TcpProxy(port);
+        boolean ofRequests = loss == Loss.REQUEST || loss == Loss.REQUEST_THEN_SLOW;
+        (ofRequests ? proxy.toServer() : proxy.toClient()).filterFrames(this::passes);
     }
 
     String url() {
-        return "failover:(tcp://127.0.0.1:" + listener.getLocalPort() + ")?maxReconnectDelay=200";
+        return "failover:(tcp://127.0.0.1:" + proxy.port() + ")?maxReconnectDelay=200";
     }
 
     /** Counts from 1, and from now. */
@@ -50,67 +49,27 @@ final class FrameCutter implements AutoCloseable {
         return cut;
     }
 
-    private void accept(int port) {
-        try {
-            for (int count = 0; ; count++) {
-                Socket client = listener.accept();
-                Socket server = new Socket(InetAddress.getLoopbackAddress(), port);
-                sockets.addAll(List.of(client, server));
-                List<Socket> closed =
-                        count == 0 && loss == Loss.RESPONSE_UNNOTICED ? List.of(client) : List.of(client, server);
-                boolean ofRequests = loss == Loss.REQUEST || loss == Loss.REQUEST_THEN_SLOW;
-                int slow = count == 1 && loss == Loss.REQUEST_THEN_SLOW ? SLOW_FRAMES : 0;
-                start(() -> pass(client, server, ofRequests, slow, closed));
-                start(() -> pass(server, client, !ofRequests, 0, closed));
+    private boolean passes(ProxyConnection connection, ByteBuffer frame) {
+        if (remaining.decrementAndGet() == 0) {
+            cut = true;
+            if (loss == Loss.RESPONSE_UNNOTICED) {
+                connection.cutClientSideOnly();
+            } else {
+                connection.cut();
             }
-        } catch (IOException expected) {
-            // The proxy was closed.
+            return false;
         }
-    }
-
-    private void pass(Socket from, Socket to, boolean counted, int slowFrames, List<Socket> closed) {
-        int slowLeft = slowFrames;
-        try {
-            to.setTcpNoDelay(true);
-            DataInputStream in = new DataInputStream(from.getInputStream());
-            while (true) {
-                int length = in.readInt();
-                byte[] frame = ByteBuffer.allocate(Integer.BYTES + length)
-                        .putInt(length)
-                        .array();
-                in.readFully(frame, Integer.BYTES, length);
-                if (counted && remaining.decrementAndGet() == 0) {
-                    cut = true;
-                    break;
-                }
-                if (frame[Integer.BYTES] == CommandTypes.TRANSACTION_INFO && slowLeft-- > 0) {
-                    Thread.sleep(PAUSE_MS);
-                }
-                to.getOutputStream().write(frame);
-            }
-        } catch (IOException | InterruptedException expected) {
-            // One side has closed.
+        if (loss == Loss.REQUEST_THEN_SLOW
+                && connection.number() == 1
+                && frame.get(0) == CommandTypes.TRANSACTION_INFO
+                && slowFramesLeft.getAndDecrement() > 0) {
+            Delay.forMs(PAUSE_MS);
         }
-        closed.forEach(FrameCutter::close);
-    }
-
-    private static void start(Runnable task) {
-        Thread thread = new Thread(task, "frame-cutter");
-        thread.setDaemon(true);
-        thread.start();
-    }
-
-    private static void close(Socket socket) {
-        try {
-            socket.close();
-        } catch (IOException expected) {
-            // It is gone already.
-        }
+        return true;
     }
 
     @Override
     public void close() throws IOException {
-        listener.close();
-        sockets.forEach(FrameCutter::close);
+        proxy.close();
     }
 }

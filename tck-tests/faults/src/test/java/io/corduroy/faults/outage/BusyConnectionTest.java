@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.corduroy.client.AdminConnection;
 import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.harness.Await;
+import io.corduroy.harness.TcpProxy;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.server.Node;
 import io.corduroy.server.config.NodeConfig;
@@ -17,7 +18,6 @@ import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;
 import jakarta.jms.MessageProducer;
 import jakarta.jms.Session;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -38,6 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A consumer and senders on one connection over a distant link, as with Spring's caching factory. */
 @Tag("slow")
 class BusyConnectionTest {
+    private static final long DELAY_NS = TimeUnit.MILLISECONDS.toNanos(20);
     private static final int BACKLOG = 4_000;
 
     /** A starved consumer gets one. */
@@ -79,7 +81,10 @@ class BusyConnectionTest {
     private NodeConfig config;
     private Node node;
     private AdminConnection direct;
-    private DistantRelay relay;
+    private TcpProxy proxy;
+
+    /** The client's further bytes on its first socket are lost, like those in the send buffer of a process that exits. */
+    private volatile boolean firstSocketLosesRequests;
 
     @BeforeEach
     void storeBacklog(@TempDir Path directory) throws Exception {
@@ -91,7 +96,10 @@ class BusyConnectionTest {
                 .with("stomp.address", address, "test");
         node = Node.start(config);
         String url = node.listen();
-        relay = new DistantRelay(url);
+        proxy = new TcpProxy(url);
+        proxy.toServer().delayNs(DELAY_NS);
+        proxy.toClient().delayNs(DELAY_NS);
+        proxy.toServer().filter((socket, bytes) -> socket.number() > 0 || !firstSocketLosesRequests);
         direct = (AdminConnection) new CorduroyConnectionFactory(url).createConnection();
         Session session = direct.createSession(Session.SESSION_TRANSACTED);
         MessageProducer producer = session.createProducer(session.createQueue("in"));
@@ -103,7 +111,7 @@ class BusyConnectionTest {
 
     @AfterEach
     void stop() throws Exception {
-        relay.close();
+        proxy.close();
         direct.close();
         node.close();
     }
@@ -146,16 +154,17 @@ class BusyConnectionTest {
                 int count = received.incrementAndGet();
                 if (count == dropAt) {
                     awaitSends(4 * Senders.BLOCKING.threads); // the prefetch buffer fills
-                    relay.dropRequestsOfFirstSocket();
+                    firstSocketLosesRequests = true;
                 } else if (count == exitAt) {
-                    exit(exited);
+                    closeFirstSocket();
+                    exited.complete(true);
                     checked.join();
                 }
             });
 
             connection.start();
             try {
-                Await.until("the listener is fast", () -> relay.socketCount() > 1);
+                Await.until("the listener is fast", () -> proxy.connections().size() > 1);
                 exited.get();
                 Await.atMost(30_000, () -> acknowledged() >= exitAt - 1);
                 assertThat(acknowledged()).isEqualTo(exitAt - 1);
@@ -185,13 +194,13 @@ class BusyConnectionTest {
             results.send(consumer.receive());
             Await.until("the first job is acknowledged", () -> statistic("jobs", "acknowledged") == 1);
 
-            relay.dropRequestsOfFirstSocket();
+            firstSocketLosesRequests = true;
             BytesMessage lost = session.createBytesMessage();
             lost.writeBytes(new byte[Senders.BLOCKING.bodyBytes]);
             results.send(lost, new Ignored());
             assertThat(consumer.receive()).isNotNull();
             assertThat(consumer.receive(500)).isNull();
-            relay.closeFirstSocket();
+            closeFirstSocket();
 
             Await.until("the consumer has ended", () -> statistic("jobs", "consumers") == 0);
             assertThat(statistic("jobs", "acknowledged")).isOne();
@@ -212,16 +221,18 @@ class BusyConnectionTest {
 
             int withSecond = 2;
             for (Fault fault : faults) {
-                while (relay.socketCount() < withSecond) {
+                while (proxy.connections().size() < withSecond) {
                     receiveNext(consumer);
                 }
                 for (int left = 50 + random.nextInt(300); left > 0; left--) {
                     receiveNext(consumer);
                 }
-                int sockets = relay.socketCount();
+                int sockets = proxy.connections().size();
                 switch (fault) {
-                    case CUT_FIRST_SOCKET -> relay.cut(sockets - 2);
-                    case CUT_SECOND_SOCKET -> relay.cut(sockets - 1);
+                    case CUT_FIRST_SOCKET ->
+                        proxy.connections().get(sockets - 2).cut();
+                    case CUT_SECOND_SOCKET ->
+                        proxy.connections().get(sockets - 1).cut();
                     case RESTART -> {
                         node.close();
                         node = Node.start(config);
@@ -245,17 +256,13 @@ class BusyConnectionTest {
         assertThat(consumer.receive().getBody(String.class)).isEqualTo(Integer.toString(received.getAndIncrement()));
     }
 
-    private void exit(CompletableFuture<Boolean> exited) {
-        try {
-            relay.closeFirstSocket();
-            exited.complete(true);
-        } catch (IOException e) {
-            exited.completeExceptionally(e);
-        }
+    /** The broker sees the end of the first socket before the latest bytes of the others. */
+    private void closeFirstSocket() {
+        proxy.connections().get(0).cutServerSide();
     }
 
     private Connection connect(String options) throws JMSException {
-        return new CorduroyConnectionFactory(relay.url() + "?" + options).createConnection();
+        return new CorduroyConnectionFactory(proxy.url() + "?" + options).createConnection();
     }
 
     private int acknowledged() throws JMSException {

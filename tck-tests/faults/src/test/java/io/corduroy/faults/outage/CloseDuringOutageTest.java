@@ -46,7 +46,7 @@ class CloseDuringOutageTest extends OutageFixture {
     @EnumSource
     void aConnectionHasOneDeadlineAndReportsItsUnconfirmedSends(Outage outage) throws Exception {
         XAConnection connection =
-                started(new CorduroyXAConnectionFactory(proxy.url(CLOSE_TIMEOUT)).createXAConnection());
+                started(new CorduroyXAConnectionFactory(patientUrl(proxy, CLOSE_TIMEOUT)).createXAConnection());
         MessageProducer[] producers = new MessageProducer[48];
         for (int i = 0; i < producers.length; i++) {
             Session session = i % 5 == 4 ? connection.createXASession() : connection.createSession(i % 5);
@@ -55,7 +55,7 @@ class CloseDuringOutageTest extends OutageFixture {
             producers[i].send(session.createMessage());
         }
         AtomicInteger failed = new AtomicInteger();
-        proxy.begin(outage);
+        outage.begin(proxy);
         for (MessageProducer each : producers) {
             each.send(directSession.createMessage(), new CountingFailures(failed));
         }
@@ -74,7 +74,7 @@ class CloseDuringOutageTest extends OutageFixture {
             parts.addAll(List.of(
                     session.createConsumer(queue), session.createProducer(session.createTemporaryQueue()), session));
         }
-        proxy.begin(Outage.CLOSED);
+        proxy.refuse();
 
         assertReturns(() -> {
             connection.stop();
@@ -99,7 +99,7 @@ class CloseDuringOutageTest extends OutageFixture {
             parts.addAll(List.of(producer, session.createConsumer(queue), connection::stop, session));
         }
         AtomicInteger failed = new AtomicInteger();
-        proxy.begin(outage);
+        outage.begin(proxy);
         for (MessageProducer each : producers) {
             each.send(directSession.createMessage(), new CountingFailures(failed));
         }
@@ -119,7 +119,7 @@ class CloseDuringOutageTest extends OutageFixture {
                 .createSession(Session.CLIENT_ACKNOWLEDGE)
                 .createConsumer(queue)
                 .receive(WAIT_MS);
-        proxy.begin(Outage.CLOSED);
+        proxy.refuse();
         message.acknowledge();
 
         assertCloseOutlastsTheOutage(connection);
@@ -136,7 +136,7 @@ class CloseDuringOutageTest extends OutageFixture {
                 .createConsumer(queue)
                 .receive(WAIT_MS)
                 .acknowledge();
-        proxy.begin(Outage.CLOSED);
+        proxy.refuse();
 
         assertCloseOutlastsTheOutage(connection);
 
@@ -149,7 +149,7 @@ class CloseDuringOutageTest extends OutageFixture {
         Connection connection = connect("closeTimeoutMs=60000&exclusive=true");
         connection.createSession().createConsumer(queue);
         MessageConsumer standby = directSession.createConsumer(queue);
-        proxy.begin(Outage.CLOSED);
+        proxy.refuse();
 
         assertCloseOutlastsTheOutage(connection);
 
@@ -166,20 +166,20 @@ class CloseDuringOutageTest extends OutageFixture {
 
         Delay.forMs(2_000); // the length of the outage
         assertThat(closing).isNotDone();
-        proxy.end();
+        proxy.release();
 
         closing.get();
     }
 
     @Test
     void aStoppingApplicationsCallsWorkButDoNotWaitOutAReconnect() throws Exception {
-        CorduroyConnectionFactory factory = new CorduroyConnectionFactory(proxy.url(CLOSE_TIMEOUT));
+        CorduroyConnectionFactory factory = new CorduroyConnectionFactory(patientUrl(proxy, CLOSE_TIMEOUT));
         Session session = started(factory.createConnection()).createSession();
         factory.beginShutdown();
         MessageProducer producer = session.createProducer(queue);
         producer.send(session.createMessage());
 
-        proxy.begin(Outage.CLOSED);
+        proxy.refuse();
 
         assertReturns(() -> assertThatThrownBy(() -> producer.send(session.createMessage()))
                 .isInstanceOf(JMSException.class)
@@ -194,11 +194,11 @@ class CloseDuringOutageTest extends OutageFixture {
         for (int i = 0; i < 48; i++) {
             session.createConsumer(queue);
         }
-        proxy.begin(Outage.CLOSED);
+        proxy.refuse();
 
         assertReturns(session::close);
 
-        proxy.end();
+        proxy.release();
         assertThat(directSession.createConsumer(queue).receive(4 * WAIT_MS)).isNotNull();
     }
 
@@ -219,13 +219,14 @@ class CloseDuringOutageTest extends OutageFixture {
 
     @Test
     void closingAContextFailsAListenerThatWaitsForTheSendWindow() throws Exception {
-        JMSContext context = new CorduroyConnectionFactory(proxy.url(CLOSE_TIMEOUT + "&sendWindow=1")).createContext();
+        JMSContext context =
+                new CorduroyConnectionFactory(patientUrl(proxy, CLOSE_TIMEOUT + "&sendWindow=1")).createContext();
         Queue replies = context.createTemporaryQueue();
         context.createProducer().send(replies, "opens the route");
         CountDownLatch listening = new CountDownLatch(1);
         AtomicInteger failed = new AtomicInteger();
         context.createConsumer(queue).setMessageListener(message -> {
-            proxy.begin(Outage.SILENT);
+            proxy.hold();
             listening.countDown();
             for (int i = 0; i < 2; i++) {
                 context.createProducer().setAsync(new CountingFailures(failed)).send(replies, "reply");
@@ -252,7 +253,7 @@ class CloseDuringOutageTest extends OutageFixture {
                 next.complete((Integer) outcomeOf(() -> message.getIntProperty("n")));
                 return;
             }
-            proxy.begin(Outage.CLOSED);
+            proxy.refuse();
             listening.countDown();
             if (throwing) {
                 throw new IllegalArgumentException("expected by the test");
@@ -263,21 +264,22 @@ class CloseDuringOutageTest extends OutageFixture {
 
         assertReturns(connection::stop);
 
-        proxy.end();
+        proxy.release();
         connection.start();
         assertThat(next.get(4 * WAIT_MS, TimeUnit.MILLISECONDS)).isEqualTo(throwing ? 0 : 1);
     }
 
     @Test
     void aSenderThatIsBlockedInAnXaBranchDoesNotHoldTheClose() throws Exception {
-        XAConnection connection = started(
-                new CorduroyXAConnectionFactory(proxy.url(CLOSE_TIMEOUT + "&sendWindow=1")).createXAConnection());
+        XAConnection connection =
+                started(new CorduroyXAConnectionFactory(patientUrl(proxy, CLOSE_TIMEOUT + "&sendWindow=1"))
+                        .createXAConnection());
         XASession session = connection.createXASession();
         MessageProducer producer = session.createProducer(queue);
         producer.send(session.createMessage());
         Xid xid = new NamedXid(name);
         session.getXAResource().start(xid, XAResource.TMNOFLAGS);
-        proxy.begin(Outage.SILENT);
+        proxy.hold();
         producer.send(session.createMessage());
         Message blocked = session.createMessage();
         FutureTask<Object> sending = new FutureTask<>(() -> outcomeOf(() -> {
@@ -293,7 +295,7 @@ class CloseDuringOutageTest extends OutageFixture {
         assertReturns(connection::close);
 
         assertThat(sending.get(WAIT_MS, TimeUnit.MILLISECONDS)).isInstanceOf(JMSException.class);
-        proxy.end();
+        proxy.release();
         session.getXAResource().end(xid, XAResource.TMSUCCESS);
         session.getXAResource().commit(xid, true);
         MessageConsumer consumer = directSession.createConsumer(queue);
@@ -329,7 +331,7 @@ class CloseDuringOutageTest extends OutageFixture {
         CountDownLatch listening = new CountDownLatch(1);
         CompletableFuture<Object> outcome = new CompletableFuture<>();
         consumer.setMessageListener(message -> outcome.complete(outcomeOf(() -> {
-            proxy.begin(outage);
+            outage.begin(proxy);
             listening.countDown();
             return call.call();
         })));

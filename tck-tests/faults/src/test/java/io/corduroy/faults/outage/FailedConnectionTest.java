@@ -71,7 +71,7 @@ class FailedConnectionTest extends OutageFixture {
 
     @Test
     void everyCallThrowsAndCloseSucceeds() throws Exception {
-        CorduroyXAConnectionFactory factory = new CorduroyXAConnectionFactory(proxy.url("prefetch=1"));
+        CorduroyXAConnectionFactory factory = new CorduroyXAConnectionFactory(patientUrl(proxy, "prefetch=1"));
         factory.setReconnectTimeoutMs(0);
         XAConnection connection = started(factory.createXAConnection());
         connection.setExceptionListener(expectFailure());
@@ -92,7 +92,7 @@ class FailedConnectionTest extends OutageFixture {
         resource.start(new Branch(1), XAResource.TMNOFLAGS);
         xa.createProducer(queue).send(message);
 
-        proxy.begin(Outage.CLOSED);
+        proxy.refuse();
         failures.forEach(CompletableFuture::join);
 
         Map<String, String> outcomes = new TreeMap<>();
@@ -120,16 +120,16 @@ class FailedConnectionTest extends OutageFixture {
     @ParameterizedTest
     @ValueSource(strings = {"sendWindow=1", "sendWindow=1&reconnectSendTimeoutMs=60000"})
     void aSendThatIsWaitingWhenTheConnectionFailsThrows(String options) throws Exception {
-        CorduroyConnectionFactory factory = new CorduroyConnectionFactory(proxy.url(options));
+        CorduroyConnectionFactory factory = new CorduroyConnectionFactory(patientUrl(proxy, options));
         factory.setReconnectTimeoutMs(300);
         MessageProducer producer =
                 started(factory.createConnection()).createSession().createProducer(queue);
         producer.setDeliveryMode(DeliveryMode.NON_PERSISTENT);
         producer.send(message);
-        proxy.begin(Outage.SILENT);
+        proxy.hold();
         producer.send(message); // fills the window
 
-        proxy.begin(Outage.CLOSED);
+        proxy.refuse();
 
         assertThatThrownBy(() -> producer.send(message)).hasFieldOrPropertyWithValue("errorCode", "CONNECTION_LOST");
     }

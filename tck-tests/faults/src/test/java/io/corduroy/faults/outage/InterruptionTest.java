@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.client.CorduroyConnectionListener;
 import io.corduroy.harness.Await;
+import io.corduroy.harness.TcpProxy;
 import io.corduroy.server.Node;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.transport.LocalPorts;
@@ -42,7 +43,7 @@ class InterruptionTest implements CorduroyConnectionListener {
     private final BlockingQueue<String> events = new LinkedBlockingQueue<>();
     private final List<Connection> opened = new ArrayList<>();
     private final String url = "corduroy://127.0.0.1:" + LocalPorts.reserve();
-    private final OutageProxy proxy = new OutageProxy(url);
+    private final TcpProxy proxy = new TcpProxy(url);
     private final Deque<Node> nodes = new ArrayDeque<>();
 
     @TempDir
@@ -66,10 +67,10 @@ class InterruptionTest implements CorduroyConnectionListener {
         MessageConsumer subscriber = session.createConsumer(session.createTopic("prices"));
         session.createTemporaryQueue();
 
-        proxy.begin(Outage.CLOSED);
+        proxy.refuse();
         expect("interrupted");
         send(session.createTopic("prices"));
-        proxy.end();
+        proxy.release();
 
         expect("resumed");
         assertThat(subscriber.receive()).isNotNull();
@@ -107,7 +108,8 @@ class InterruptionTest implements CorduroyConnectionListener {
         safe.createSharedDurableConsumer(safe.createTopic("prices"), "audit");
         safe.createConsumer(safe.createTopic("prices")).close();
         safe.createTemporaryQueue().delete();
-        try (Connection other = new CorduroyConnectionFactory(proxy.url("sharedLink=true")).createConnection()) {
+        try (Connection other =
+                new CorduroyConnectionFactory(OutageFixture.patientUrl(proxy, "sharedLink=true")).createConnection()) {
             CompletableFuture<JMSException> told = new CompletableFuture<>();
             other.setExceptionListener(told::complete);
             other.createSession().createConsumer(safe.createTopic("prices"));
@@ -150,7 +152,7 @@ class InterruptionTest implements CorduroyConnectionListener {
     void anInterruptionAlsoEndsWithACloseOrAFailure() throws Exception {
         startBroker("5m");
         Connection closing = connect("closeTimeoutMs=0");
-        proxy.begin(Outage.CLOSED);
+        proxy.refuse();
         expect("interrupted");
         closing.close();
         expect("failed CLOSED");
@@ -176,7 +178,7 @@ class InterruptionTest implements CorduroyConnectionListener {
     }
 
     private Connection connect(String options) throws JMSException {
-        return connect(new CorduroyConnectionFactory(proxy.url(options)));
+        return connect(new CorduroyConnectionFactory(OutageFixture.patientUrl(proxy, options)));
     }
 
     private Connection connect(CorduroyConnectionFactory factory) throws JMSException {
@@ -191,11 +193,11 @@ class InterruptionTest implements CorduroyConnectionListener {
     /** The broker deletes a temporary topic when it drops the client. */
     private void outlastGracePeriod(Session session) throws JMSException {
         TemporaryTopic sign = session.createTemporaryTopic();
-        proxy.begin(Outage.CLOSED);
+        proxy.refuse();
         Await.until(
                 "the client is dropped",
                 () -> catchThrowable(() -> send(sign)) instanceof InvalidDestinationRuntimeException);
-        proxy.end();
+        proxy.release();
     }
 
     private void send(Destination destination) {

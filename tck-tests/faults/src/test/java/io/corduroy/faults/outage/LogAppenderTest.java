@@ -68,8 +68,8 @@ class LogAppenderTest extends OutageFixture {
         appender.start();
         logger.setLevel(level);
         logger.addAppender(appender);
-        proxy.begin(Outage.CLOSED);
+        proxy.refuse();
         entered.get(WAIT_MS, TimeUnit.MILLISECONDS);
-        proxy.end();
+        proxy.release();
     }
 }

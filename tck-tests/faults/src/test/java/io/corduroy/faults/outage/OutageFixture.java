@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import io.corduroy.client.AdminConnection;
 import io.corduroy.client.CorduroyConnectionFactory;
+import io.corduroy.harness.TcpProxy;
 import io.corduroy.server.Node;
 import io.corduroy.server.config.NodeConfig;
 import jakarta.jms.Connection;
@@ -31,7 +32,7 @@ abstract class OutageFixture {
     private static Node node;
     static String directUrl;
 
-    final OutageProxy proxy = new OutageProxy(directUrl);
+    final TcpProxy proxy = new TcpProxy(directUrl);
     final String name = "q" + UUID.randomUUID();
     final AdminConnection direct = (AdminConnection) connectDirectly();
     final Session directSession = direct.createSession();
@@ -58,7 +59,7 @@ abstract class OutageFixture {
 
     @AfterEach
     void closeAll() throws IOException, JMSException {
-        proxy.end();
+        proxy.release();
         for (Connection each : opened) {
             each.close();
         }
@@ -70,8 +71,13 @@ abstract class OutageFixture {
         return new CorduroyConnectionFactory(directUrl).createConnection();
     }
 
+    /** The client neither gives up nor notices silence while a test runs. */
+    static String patientUrl(TcpProxy proxy, String options) {
+        return proxy.url() + "?reconnectTimeoutMs=-1&heartbeatMs=10000&" + options;
+    }
+
     final Connection connect(String options) throws JMSException {
-        return started(new CorduroyConnectionFactory(proxy.url(options)).createConnection());
+        return started(new CorduroyConnectionFactory(patientUrl(proxy, options)).createConnection());
     }
 
     final <C extends Connection> C started(C connection) throws JMSException {

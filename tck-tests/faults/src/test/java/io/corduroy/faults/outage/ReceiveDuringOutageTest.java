@@ -43,12 +43,12 @@ class ReceiveDuringOutageTest extends OutageFixture {
         MessageConsumer consumer = session.createConsumer(queue);
         send(0, 3, "");
         receiveUntil(1, consumer);
-        proxy.begin(outage);
+        outage.begin(proxy);
         send(3, 8, "");
 
         pollRepeatedly(consumer);
 
-        proxy.end();
+        proxy.release();
         receiveUntil(8, consumer);
         assertThat(consumer.receiveNoWait()).isNull();
         assertThat(received).isEqualTo(IntStream.range(0, 8).boxed().toList());
@@ -73,12 +73,12 @@ class ReceiveDuringOutageTest extends OutageFixture {
         receiveUntil(1, consumer);
         Enumeration<?> roundTrip = session.createBrowser(queue).getEnumeration();
         roundTrip.hasMoreElements(); // the other deliveries arrive before its response
-        proxy.begin(outage);
+        outage.begin(proxy);
 
         pollRepeatedly(consumer);
 
         assertThat(received).containsExactly(0);
-        proxy.end();
+        proxy.release();
         assertThat(receiveUntil(2, consumer).getBody(String.class).equals(body)).isTrue();
         receiveUntil(3, consumer);
         assertThat(received).containsExactly(0, 1, 2);

@@ -23,14 +23,14 @@ class RecoveryDuringOutageTest extends OutageFixture {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void recoveryDoesNotWaitForTheOtherConnection(boolean commit) throws Exception {
-        XASession cutOff = sessionAt(proxy.url("reconnectTimeoutMs=-1"));
+        XASession cutOff = sessionAt(patientUrl(proxy, "reconnectTimeoutMs=-1"));
         XAResource own = cutOff.getXAResource();
         Xid branch = new Branch(name, 1);
         own.start(branch, XAResource.TMNOFLAGS);
         cutOff.createProducer(queue).send(cutOff.createMessage());
         own.end(branch, XAResource.TMSUCCESS);
         own.prepare(branch);
-        proxy.begin(Outage.CLOSED);
+        proxy.refuse();
         Thread waiting = new Thread(decision(own, branch, commit));
         waiting.start();
         Await.until("the decision waits", () -> waiting.getState() == Thread.State.TIMED_WAITING);
@@ -41,7 +41,7 @@ class RecoveryDuringOutageTest extends OutageFixture {
         assertReturns(recovered::run);
         recovered.get();
 
-        proxy.end();
+        proxy.release();
         assertReturns(waiting::join);
         assertThat(recovery.recover(XAResource.TMSTARTRSCAN)).isEmpty();
         Enumeration<?> stored = directSession.createBrowser(queue).getEnumeration();

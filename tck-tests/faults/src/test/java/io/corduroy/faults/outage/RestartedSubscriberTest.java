@@ -21,13 +21,13 @@ class RestartedSubscriberTest extends OutageFixture {
 
     @Test
     void theConnectionThatGetsTheClientIdOpensAllItsSubscriptions() throws Exception {
-        Connection vanished = new CorduroyConnectionFactory(proxy.url("closeTimeoutMs=0")).createConnection();
+        Connection vanished = new CorduroyConnectionFactory(patientUrl(proxy, "closeTimeoutMs=0")).createConnection();
         vanished.setClientID(name);
         Session before = started(vanished).createSession();
         for (int i = 0; i < TOPICS; i++) {
             before.createDurableSubscriber(before.createTopic(name + i), "audit" + i);
         }
-        proxy.begin(Outage.CLOSED);
+        proxy.refuse();
         vanished.close();
 
         Session after = started(successor()).createSession();

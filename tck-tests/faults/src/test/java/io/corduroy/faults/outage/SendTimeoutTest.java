@@ -23,7 +23,7 @@ class SendTimeoutTest extends OutageFixture {
 
     @Test
     void theFirstSendToADestinationTimesOut() throws Exception {
-        proxy.begin(Outage.SILENT);
+        proxy.hold();
 
         assertTimesOut("refused", NOT_SENT);
         assertThat(storedAfterTheOutage()).isEmpty();
@@ -32,7 +32,7 @@ class SendTimeoutTest extends OutageFixture {
     @Test
     void aSendBehindAFullWindowTimesOut() throws Exception {
         sendOnce("first");
-        proxy.begin(Outage.SILENT);
+        proxy.hold();
         assertTimesOut("in doubt", "sendTimeoutMs");
 
         assertTimesOut("refused", NOT_SENT);
@@ -42,7 +42,7 @@ class SendTimeoutTest extends OutageFixture {
     @Test
     void aLargeMessageTimesOutBetweenItsChunks() throws Exception {
         sendOnce("first");
-        proxy.begin(Outage.SILENT);
+        proxy.hold();
 
         assertTimesOut("x".repeat(3 << 20), NOT_SENT);
         assertThat(storedAfterTheOutage()).containsExactly("first");
@@ -67,7 +67,7 @@ class SendTimeoutTest extends OutageFixture {
     }
 
     private List<String> storedAfterTheOutage() throws Exception {
-        proxy.end();
+        proxy.release();
         sendOnce("last");
         MessageConsumer consumer = directSession.createConsumer(queue);
         List<String> texts = new ArrayList<>();

@@ -30,7 +30,7 @@ class ShortOutageTest extends OutageFixture {
         Session session = connect(PATIENT).createSession(mode);
         assertThat(session.createConsumer(queue).receive(WAIT_MS)).isNotNull();
 
-        proxy.begin(Outage.CLOSED);
+        proxy.refuse();
         FutureTask<Boolean> closed = new FutureTask<>(() -> {
             session.close();
             return true;
@@ -38,7 +38,7 @@ class ShortOutageTest extends OutageFixture {
         Thread closing = new Thread(closed);
         closing.start();
         Await.until("close waits for the broker", () -> closing.getState() == Thread.State.TIMED_WAITING);
-        proxy.end();
+        proxy.release();
         closed.get();
 
         MessageConsumer successor = directSession.createConsumer(queue);
@@ -56,10 +56,10 @@ class ShortOutageTest extends OutageFixture {
                 .isNull();
         MessageConsumer running = directSession.createConsumer(queue);
 
-        proxy.begin(Outage.SILENT);
+        proxy.hold();
         CompletableFuture<Void> ended = CompletableFuture.runAsync(() -> {
             Delay.forMs(500);
-            proxy.end();
+            proxy.release();
         });
         stopped.stop();
         send(0, COUNT, "");

@@ -52,7 +52,7 @@ class CallCountsTest {
         try (CountedNodes nodes = new CountedNodes(1, 1, directory);
                 RequestCounter proxy = new RequestCounter(nodes.addresses())) {
             for (String cost : COSTS) {
-                try (Calls calls = new Calls("corduroy://" + proxy.address(), patternOf(cost))) {
+                try (Calls calls = new Calls(proxy.url(), patternOf(cost))) {
                     StringBuilder line = new StringBuilder(measure(nodes, calls, patternOf(cost), proxy::take));
                     proxy.take().forEach((type, count) -> line.append((" " + type).repeat(perStep(count))));
                     found.add(line.toString());
@@ -88,8 +88,7 @@ class CallCountsTest {
     void aSessionPerSendFindsItsProducerOpen(@TempDir Path directory) throws Exception {
         try (CountedNodes nodes = new CountedNodes(1, 1, directory);
                 RequestCounter proxy = new RequestCounter(nodes.addresses());
-                Connection connection =
-                        new CorduroyXAConnectionFactory("corduroy://" + proxy.address()).createConnection()) {
+                Connection connection = new CorduroyXAConnectionFactory(proxy.url()).createConnection()) {
             Set<String> ids = new HashSet<>();
             for (int i = 0; i < STEPS; i++) {
                 try (Session session = connection.createSession()) {
@@ -151,12 +150,12 @@ class CallCountsTest {
                 RequestCounter proxy = new RequestCounter(nodes.addresses());
                 Connection other =
                         new CorduroyXAConnectionFactory("corduroy://" + nodes.addresses()).createConnection();
-                Calls calls = new Calls("corduroy://" + proxy.address(), "orders")) {
+                Calls calls = new Calls(proxy.url(), "orders")) {
             other.start();
             measure(nodes, calls, "connection-per-send", proxy::take);
 
             assertThat(proxy.take().getOrDefault("Socket", 0)).isLessThan(STEPS / 2);
-            Await.until("the kept sockets are closed", () -> proxy.openSockets.get() == 0);
+            Await.until("the kept sockets are closed", () -> !proxy.hasOpenSockets());
         }
     }
 

@@ -2,6 +2,10 @@ package io.corduroy.interop;
 
 import io.corduroy.harness.Await;
 import io.corduroy.harness.Program;
+import io.corduroy.harness.TcpProxy;
+import io.corduroy.transport.LocalPorts;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,19 +30,24 @@ public final class JobScenario {
      * @param launch VM options and the main class, which takes the bootstrap address, the topic and the arguments
      */
     public static List<String> run(Path directory, List<String> launch, Object... arguments) throws Exception {
-        try (StallingProxy proxy = new StallingProxy(ORDERS * BYTES_PER_ORDER_BEFORE_KILL);
-                Cluster cluster = new Cluster(directory, 1, "kafka.advertised=" + proxy.address())) {
-            proxy.forwardTo(cluster.kafkaPort(1));
+        InetSocketAddress advertised = new InetSocketAddress(InetAddress.getLoopbackAddress(), LocalPorts.reserve());
+        String bootstrap = "127.0.0.1:" + advertised.getPort();
+        try (Cluster cluster = new Cluster(directory, 1, "kafka.advertised=" + bootstrap);
+                TcpProxy proxy = new TcpProxy(advertised, cluster.kafkaPort(1))) {
+            proxy.toClient().holdAfter(ORDERS * BYTES_PER_ORDER_BEFORE_KILL);
             cluster.createStream("orders", PARTITIONS);
             send(cluster);
 
             List<String> command = new ArrayList<>(Program.javaOfModule(directory));
             command.addAll(launch);
-            command.addAll(List.of(proxy.address(), "orders"));
+            command.addAll(List.of(bootstrap, "orders"));
             try (Program job = new Program(directory, "job", command, arguments)) {
-                Await.until("the job has read part of the stream", () -> proxy.isStalled() || !job.isRunning());
+                Await.until(
+                        "the job has read part of the stream",
+                        () -> proxy.toClient().isHolding() || !job.isRunning());
                 kill(cluster, job);
-                proxy.resume();
+                proxy.cut(); // loses the held bytes
+                proxy.release();
                 cluster.node(1).start();
                 return job.finish();
             }

@@ -1,14 +1,19 @@
 package io.corduroy.servers;
 
+import io.corduroy.harness.ProxyConnection;
+import io.corduroy.harness.TcpProxy;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.net.Socket;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** A proxy between the application server and PostgreSQL that stops a transaction just before or after its commit decision. */
+/** Stops a transaction just before or after its commit decision, in a proxy between the application server and PostgreSQL. */
 final class CommitGate implements AutoCloseable {
 
     /** Where a transaction stops. Its branch in the database is prepared in both cases. */
@@ -27,15 +32,15 @@ final class CommitGate implements AutoCloseable {
 
     private record Stop(Moment moment, CompletableFuture<Void> reached) {}
 
-    private final ServerSocket listener;
-    private final int databasePort;
+    private final TcpProxy proxy;
+    private final Map<ProxyConnection, Stop> losingResponses = new ConcurrentHashMap<>();
     private final AtomicReference<Stop> next = new AtomicReference<>();
-    private final CompletableFuture<Void> opened = new CompletableFuture<>();
+    private final CountDownLatch opened = new CountDownLatch(1);
 
     CommitGate(int port, int databasePort) throws IOException {
-        this.databasePort = databasePort;
-        listener = new ServerSocket(port, 50, InetAddress.getLoopbackAddress());
-        begin(this::accept);
+        proxy = new TcpProxy(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), databasePort);
+        proxy.toServer().filter(this::passesRequest);
+        proxy.toClient().filter((connection, bytes) -> passesResponse(connection));
     }
 
     /** Stops the next transaction. The result completes when it has stopped. */
@@ -47,71 +52,33 @@ final class CommitGate implements AutoCloseable {
 
     /** Passes on the decisions that are stopped, and all later ones. */
     void open() {
-        opened.complete(null);
+        opened.countDown();
     }
 
-    private void accept() throws IOException {
-        while (true) {
-            Socket server = listener.accept();
-            begin(() -> relay(server));
+    private boolean passesRequest(ProxyConnection connection, ByteBuffer bytes) throws InterruptedException {
+        Stop stop = next.get();
+        boolean stops = stop != null
+                && StandardCharsets.ISO_8859_1.decode(bytes).toString().contains(stop.moment().statement)
+                && next.compareAndSet(stop, null);
+        if (stops && stop.moment() == Moment.BEFORE) {
+            losingResponses.put(connection, stop);
+        } else if (stops) {
+            stop.reached().complete(null);
+            opened.await();
         }
+        return true;
     }
 
-    private void relay(Socket server) throws IOException {
-        try (server;
-                Socket database = new Socket(InetAddress.getLoopbackAddress(), databasePort)) {
-            AtomicReference<Stop> stopped = new AtomicReference<>();
-            begin(() -> relayResponses(database, server, stopped));
-            byte[] bytes = new byte[65_536];
-            for (int count; (count = server.getInputStream().read(bytes)) >= 0; ) {
-                Stop stop = next.get();
-                boolean stops = stop != null
-                        && new String(bytes, 0, count, StandardCharsets.ISO_8859_1).contains(stop.moment().statement)
-                        && next.compareAndSet(stop, null);
-                if (stops && stop.moment() == Moment.BEFORE) {
-                    stopped.set(stop);
-                } else if (stops) {
-                    stop.reached().complete(null);
-                    opened.join();
-                }
-                database.getOutputStream().write(bytes, 0, count);
-            }
+    private boolean passesResponse(ProxyConnection connection) {
+        Stop stop = losingResponses.get(connection);
+        if (stop != null) {
+            stop.reached().complete(null);
         }
-    }
-
-    private static void relayResponses(Socket database, Socket server, AtomicReference<Stop> stopped)
-            throws IOException {
-        try (server) {
-            byte[] bytes = new byte[65_536];
-            for (int count; (count = database.getInputStream().read(bytes)) >= 0; ) {
-                Stop stop = stopped.get();
-                if (stop == null) {
-                    server.getOutputStream().write(bytes, 0, count);
-                } else {
-                    stop.reached().complete(null);
-                }
-            }
-        }
-    }
-
-    private interface Loop {
-        void run() throws IOException;
-    }
-
-    private static void begin(Loop loop) {
-        Thread thread = new Thread(() -> {
-            try {
-                loop.run();
-            } catch (IOException e) {
-                // One side was killed, and the sockets are closed.
-            }
-        });
-        thread.setDaemon(true);
-        thread.start();
+        return stop == null;
     }
 
     @Override
     public void close() throws IOException {
-        listener.close();
+        proxy.close();
     }
 }
