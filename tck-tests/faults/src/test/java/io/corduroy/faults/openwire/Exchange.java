@@ -25,6 +25,7 @@ import java.util.List;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import org.apache.activemq.ActiveMQConnectionFactory;
+import org.apache.activemq.ActiveMQSession;
 import org.apache.activemq.ActiveMQXAConnectionFactory;
 
 /**
@@ -124,7 +125,7 @@ record Exchange(String name, String url, FrameCutter proxy, int frame, List<JMSE
         fill(onePhase ? WITH_END : TEXTS);
         List<String> committed = new ArrayList<>();
         try (XAConnection connection = connectXa()) {
-            XASession session = connection.createXASession();
+            XASession session = xaSession(connection);
             XAResource resource = session.getXAResource();
             MessageProducer producer = session.createProducer(session.createQueue(name + ".out"));
             MessageConsumer consumer = session.createConsumer(session.createQueue(name + ".in"));
@@ -159,7 +160,7 @@ record Exchange(String name, String url, FrameCutter proxy, int frame, List<JMSE
         fill(TEXTS);
         List<String> committed = new ArrayList<>();
         try (XAConnection connection = connectXa()) {
-            XASession session = connection.createXASession();
+            XASession session = xaSession(connection);
             XAResource resource = session.getXAResource();
             MessageConsumer consumer = session.createConsumer(session.createQueue(name + ".in"));
             proxy.cutAt(frame);
@@ -182,7 +183,7 @@ record Exchange(String name, String url, FrameCutter proxy, int frame, List<JMSE
     void sendInBranches() throws JMSException, XAException {
         List<String> committed = new ArrayList<>();
         try (XAConnection connection = connectXa()) {
-            XASession session = connection.createXASession();
+            XASession session = xaSession(connection);
             XAResource resource = session.getXAResource();
             MessageProducer producer = session.createProducer(session.createQueue(name));
             proxy.cutAt(frame);
@@ -276,6 +277,13 @@ record Exchange(String name, String url, FrameCutter proxy, int frame, List<JMSE
         connection.start();
         FailoverWorker.awaitIdle(connection);
         return connection;
+    }
+
+    /** An XA session ignores {@code alwaysSessionAsync}; see {@link #OPTIONS}. */
+    private static XASession xaSession(XAConnection connection) throws JMSException {
+        XASession session = connection.createXASession();
+        ((ActiveMQSession) session).setSessionAsyncDispatch(false);
+        return session;
     }
 
     private XAConnection connectXa() throws JMSException {
