@@ -117,7 +117,7 @@ class KafkaWorkloadTest {
         return Stream.of(
                 mutant("aborted read", 1, () -> KafkaMutants.endsEveryTransactionWith(true)),
                 mutant("lost write", 7, () -> KafkaMutants.endsEveryTransactionWith(false)),
-                mutant("torn transaction", 4, KafkaMutants::tearsTransactions),
+                mutant("torn transaction", 6, KafkaMutants::tearsTransactions),
                 mutant("undecided read: committed reader", 1, KafkaMutants::readsUncommitted),
                 mutant("undecided read: JMS DURABLE", 17, KafkaMutants::storesBatchesOutsideTheirTransaction),
                 mutant("undecided read: JMS WILDCARD", 16, KafkaMutants::storesBatchesOutsideTheirTransaction),
@@ -125,19 +125,19 @@ class KafkaWorkloadTest {
                 mutant("duplicate", 4, KafkaMutants::storesRepeatedBatches),
                 mutant("wrong offset", 4, KafkaMutants::reportsOffsetZeroForRepeatedBatches),
                 mutant("waiting read not woken", 1, KafkaMutants::forgetsWaitingReads),
-                mutant("(aborted|undecided) read", 10, KafkaMutants::acceptsLateRequests),
+                mutant("(aborted|undecided) read", 26, KafkaMutants::acceptsLateRequests),
                 mutant("zombie write", 10, KafkaMutants::fencesNoProducer),
                 mutant("stuck stable offset", 2, () -> KafkaMutants.timesOutAfter(3_600_000)),
                 mutant("fenced without cause", 4, () -> KafkaMutants.timesOutAfter(100)),
                 mutant("processed twice", 3, () -> KafkaMutants.shiftsTransactionalOffsets(-1)),
                 mutant("never processed", 5, () -> KafkaMutants.shiftsTransactionalOffsets(1)),
-                mutant("read: processor .* the offset", 3, KafkaMutants::commitsOffsetsBeforeTheirTransaction),
+                mutant("read: processor .* the offset", 5, KafkaMutants::commitsOffsetsBeforeTheirTransaction),
                 compacting("newest value lost", 8, Map.of("compact", "with-retention", "retention-time", "1s")),
                 compacting("compacted within the lag", 5, Map.of("compaction-lag", "0ms")),
                 compacting("tombstone removed early", 21, Map.of("tombstone-retention", "0ms")),
                 compacting("no progress: .* from record", 1, Map.of("compaction-lag", "1h")),
                 compacting("no progress: .* from tombstone", 2, Map.of("tombstone-retention", "1h")),
-                mutant("lost write|torn transaction", 6, KafkaMutants::deletesAllRecords),
+                mutant("lost write|torn transaction", 29, KafkaMutants::deletesAllRecords),
                 mutant("records not deleted", 6, KafkaMutants::deletesNoRecords));
     }
 

@@ -65,7 +65,7 @@ class OverloadSimulationTest {
 
     @Test
     void noticesThatDispatchIgnoresTheBudget() {
-        assertNoticed("more than its budgets", 31, new GatewayMutant() {
+        assertNoticed("more than its budgets", 43, new GatewayMutant() {
             @Override
             public boolean limitsDispatch() {
                 return false;

@@ -21,7 +21,7 @@ class SizesTest {
     private static final long FULL_WINDOW_SEED = 871;
 
     /** Few transactions beyond a chunk, or beyond the send window, are complete before the faults end. */
-    private static final long[] LARGE_TRANSACTION_SEEDS = {10_040, 10_291};
+    private static final long[] LARGE_TRANSACTION_SEEDS = {10_040, 11_295};
 
     @Test
     void drawsBothSidesOfAThreshold() {

@@ -104,7 +104,7 @@ public final class Administrator {
             return;
         }
         String name = "placed " + ++placements;
-        asked.operate(
+        asked.execute(
                 new AdminRequest(AdminVerb.QUEUE_CREATE, new TreeMap<>(Map.of("name", name, "layout", "" + active))),
                 Completion.of(
                         rows -> world.after(0, () -> onPlaced(name)),

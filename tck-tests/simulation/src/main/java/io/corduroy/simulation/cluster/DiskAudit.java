@@ -1,7 +1,7 @@
 package io.corduroy.simulation.cluster;
 
 import io.corduroy.log.SegmentInfo;
-import io.corduroy.simulation.cluster.WatchedPartition.Opening;
+import io.corduroy.simulation.cluster.WatchedReplica.Opening;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Map;
@@ -26,7 +26,7 @@ final class DiskAudit {
      * @param committed the bytes of the committed batch at a position
      */
     static Optional<String> loss(
-            WatchedPartition replica, Opening opening, LongFunction<@Nullable ByteBuffer> committed) {
+            WatchedReplica replica, Opening opening, LongFunction<@Nullable ByteBuffer> committed) {
         Machine machine = replica.process.machine;
         Map<Long, String> paths = new HashMap<>();
         for (String path : machine.disk().files()) {

@@ -175,7 +175,7 @@ final class Machine {
 
     /** Its process's partition; null if there is no process, or it does not know the partition yet. */
     @Nullable
-    WatchedPartition partition(int partition) {
+    WatchedReplica partition(int partition) {
         MachineProcess running = process;
         return running == null || partition > running.partitions().size()
                 ? null

@@ -1,15 +1,12 @@
 package io.corduroy.simulation.cluster;
 
-import io.corduroy.client.engine.Completion;
 import io.corduroy.log.LogConfig;
 import io.corduroy.log.sim.SimulatedCrash;
 import io.corduroy.log.storage.Storage;
 import io.corduroy.metadata.Fact;
 import io.corduroy.metadata.PartitionCounts;
-import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.InvalidArgumentException;
-import io.corduroy.protocol.codec.ProtocolCodec;
 import io.corduroy.replication.ReplicaConfig;
 import io.corduroy.replication.wire.PeerFrame.Hello;
 import io.corduroy.server.admin.InternalClients;
@@ -23,16 +20,14 @@ import io.corduroy.server.config.Settings;
 import io.corduroy.server.disk.DiskWatch;
 import io.corduroy.server.health.Problem;
 import io.corduroy.server.link.FrontDoor;
-import io.corduroy.server.link.GrowingPartitions;
-import io.corduroy.server.link.LinkContext;
-import io.corduroy.server.login.Authenticator;
 import io.corduroy.server.partition.DiskThreads;
 import io.corduroy.server.partition.MirrorGateway;
 import io.corduroy.server.partition.Neighbours;
 import io.corduroy.server.partition.NodeClock;
 import io.corduroy.server.partition.PartitionRunner;
 import io.corduroy.simulation.node.NodeSettings;
-import io.corduroy.simulation.script.OpenCalls;
+import io.corduroy.simulation.process.SimulatedDiskThread;
+import io.corduroy.simulation.process.SimulatedProcess;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,7 +35,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -51,17 +45,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class MachineProcess extends SimulatedProcess implements Surroundings {
 
-    private static final int MAX_FRAME_BYTES = 1 << 20;
-    private static final int MOST_LINKS = 10_000;
     private static final long SAMPLE_INTERVAL_US = 2_000_000;
 
     final Machine machine;
     private final SimulatedCluster cluster;
     private final long life;
-    private final List<WatchedPartition> partitions = new ArrayList<>();
-    private final OpenCalls calls = new OpenCalls();
+    private final List<WatchedReplica> partitions = new ArrayList<>();
     private @Nullable Cluster node;
-    private @Nullable InternalClients internal;
     private @Nullable SimulatedPeers others;
     private DiskWatch diskWatch = new DiskWatch();
     private long incarnation;
@@ -96,7 +86,7 @@ final class MachineProcess extends SimulatedProcess implements Surroundings {
                         disks,
                         neighbours,
                         NodeClock.of(machine::nowMs, machine::monotonicMs));
-                partitions.add(new WatchedPartition(MachineProcess.this, runner));
+                partitions.add(new WatchedReplica(MachineProcess.this, runner));
                 return runner;
             }
 
@@ -121,24 +111,11 @@ final class MachineProcess extends SimulatedProcess implements Surroundings {
                 this,
                 Optional.of(host));
         node = joining;
-        LinkContext context = new LinkContext(
-                machine.number,
-                ProtocolCodec.ofServer(MAX_FRAME_BYTES),
-                joining::image,
-                joining::elsewhere,
-                joining.desk(),
-                new GrowingPartitions(partitions),
-                login -> CompletableFuture.completedFuture(Authenticator.Verdict.ACCEPTED),
-                false,
-                settings.broker().maxMessageBytes(),
-                NodeSettings.CHUNK_BYTES,
-                NodeSettings.CHUNK_BYTES,
-                0,
-                false);
-        FrontDoor opened = new FrontDoor(context, MOST_LINKS);
+        FrontDoor opened =
+                settings.acceptor(machine.number, joining::image, joining::elsewhere, joining.desk(), partitions);
         opened.serveMirrors(new MirrorGateway(neighbours, this::newIdentity));
-        internal = new InternalClients(machine.number, loopFor(0), opened, this::newIdentity, joining);
-        neighbours.forwardWith(internal);
+        useInternalClients(
+                new InternalClients(machine.number, loopFor(0), opened, this::newIdentity, joining), neighbours);
         if (cluster.mutant.sendsClientsAway()) {
             joining.whenImageChanges(opened::tell);
         }
@@ -148,7 +125,7 @@ final class MachineProcess extends SimulatedProcess implements Surroundings {
     }
 
     private void sampleMetrics() {
-        partitions.forEach(WatchedPartition::sampleMetrics);
+        partitions.forEach(WatchedReplica::sampleMetrics);
         after(SAMPLE_INTERVAL_US, this::sampleMetrics);
     }
 
@@ -158,7 +135,7 @@ final class MachineProcess extends SimulatedProcess implements Surroundings {
         if (asked == null) {
             return;
         }
-        whenAwake(() -> simulatedLoop(0).happen(() -> {
+        whenAwake(() -> loopFor(0).happen(() -> {
             try {
                 asked.desk()
                         .administer(verb.parse(arguments))
@@ -167,23 +144,6 @@ final class MachineProcess extends SimulatedProcess implements Surroundings {
                 cluster.totals().count("commands refused");
             }
         }));
-    }
-
-    /** Runs a command that involves several partitions; fails while the node starts, and if it dies. */
-    void operate(AdminRequest request, Completion<List<Map<String, String>>> completion) {
-        if (internal == null) {
-            completion.onFailed(OpenCalls.NODE_DOWN);
-        } else {
-            internal.runAlone(request, calls.add(completion));
-        }
-    }
-
-    void changePolicy(AdminRequest request, Completion<List<Map<String, String>>> completion) {
-        if (internal == null) {
-            completion.onFailed(OpenCalls.NODE_DOWN);
-        } else {
-            internal.run(operation -> operation.executeAt(1, request), calls.add(completion));
-        }
     }
 
     /** Proposes a metadata record to the other nodes. */
@@ -206,7 +166,7 @@ final class MachineProcess extends SimulatedProcess implements Surroundings {
         return joined.problems(Set.of());
     }
 
-    List<WatchedPartition> partitions() {
+    List<WatchedReplica> partitions() {
         return partitions;
     }
 
@@ -215,7 +175,6 @@ final class MachineProcess extends SimulatedProcess implements Surroundings {
     /** Kills the process and breaks its links. */
     void die(boolean power) {
         markDead();
-        calls.failAll();
         cluster.applications.stopListening(cluster.addressOf(machine.number));
         cluster.peers.stopListening(machine.number);
         breakLinks(power);
@@ -245,7 +204,7 @@ final class MachineProcess extends SimulatedProcess implements Surroundings {
 
     /** Calls to the simulated disk take no time, so the watch is shown the wait that stands for them. */
     @Override
-    void afterDiskCall(SimulatedDiskThread thread, Runnable next) {
+    protected void afterDiskCall(SimulatedDiskThread thread, Runnable next) {
         DiskWatch.Call call = diskWatch.begin();
         after(
                 diskTakesUs(),
@@ -286,7 +245,7 @@ final class MachineProcess extends SimulatedProcess implements Surroundings {
 
     /** Runs the invariant checks. */
     void look() {
-        for (WatchedPartition partition : partitions) {
+        for (WatchedReplica partition : partitions) {
             cluster.judge.look(partition);
             partition.failure().ifPresent(why -> onFailed("partition " + partition.number, why));
         }

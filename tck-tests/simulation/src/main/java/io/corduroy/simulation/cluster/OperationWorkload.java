@@ -83,7 +83,7 @@ public final class OperationWorkload implements Workload {
             completion.onFailed(OpenCalls.NODE_DOWN);
         } else {
             stage.world.note("command", request + " at node " + machine.number, machine.number);
-            process.operate(request, completion);
+            process.execute(request, completion);
         }
     }
 

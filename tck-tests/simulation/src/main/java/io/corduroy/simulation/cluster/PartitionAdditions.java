@@ -36,7 +36,7 @@ public final class PartitionAdditions {
                 MachineProcess process = machine.process();
                 if (process != null && machine.isAwake() && !isCalm.getAsBoolean()) {
                     world.note("command", request + " at node " + machine.number, machine.number);
-                    process.operate(
+                    process.execute(
                             request,
                             Completion.of(
                                     rows -> cluster.totals().count("widenings"),

@@ -8,7 +8,7 @@ import io.corduroy.metadata.ClusterImage;
 import io.corduroy.replication.Membership;
 import io.corduroy.replication.PeerMessage;
 import io.corduroy.replication.PeerMessage.AppendRequest;
-import io.corduroy.simulation.cluster.WatchedPartition.Opening;
+import io.corduroy.simulation.cluster.WatchedReplica.Opening;
 import io.corduroy.simulation.history.Totals;
 import io.corduroy.simulation.meaning.RoundTrips;
 import io.corduroy.simulation.world.World;
@@ -108,7 +108,7 @@ final class ReplicationChecker {
 
     // Replica state
 
-    void look(WatchedPartition partition) {
+    void look(WatchedReplica partition) {
         Opening opening = partition.opening();
         if (opening == null) {
             return;
@@ -130,7 +130,7 @@ final class ReplicationChecker {
         }
     }
 
-    private void judge(WatchedPartition partition, Opening opening, long commit, long applied) {
+    private void judge(WatchedReplica partition, Opening opening, long commit, long applied) {
         if (commit < opening.commitPosition) {
             world.violated(partition + ": committed was " + opening.commitPosition + ", and now is " + commit);
         }
@@ -158,13 +158,13 @@ final class ReplicationChecker {
         unlessDamaged(partition, () -> roundTrips.onStep(partition, opening.engine.state()));
     }
 
-    private void judgeServing(WatchedPartition partition, long commit) {
+    private void judgeServing(WatchedReplica partition, long commit) {
         long end = committed(partition.number).endPosition;
         if (commit < end) {
             world.violated(partition + " serves with " + commit + " of " + end + " that were committed");
         }
         for (Machine machine : cluster.machines()) {
-            WatchedPartition other = machine.partition(partition.number);
+            WatchedReplica other = machine.partition(partition.number);
             Opening opening = other == null || other == partition ? null : other.opening();
             if (opening != null && opening.replica.mayHandOut()) {
                 world.violated(partition + " serves, and so does node " + machine.number);
@@ -173,7 +173,7 @@ final class ReplicationChecker {
     }
 
     /** Checks that a partition that dispatches a message holds the lease. */
-    void onDeliver(WatchedPartition partition, Opening opening) {
+    void onDeliver(WatchedReplica partition, Opening opening) {
         if (!opening.replica.mayHandOut()) {
             world.violated(partition + " hands out messages without a lease");
         }
@@ -184,7 +184,7 @@ final class ReplicationChecker {
     // Committed data
 
     /** Checks that committed batches are equal on all nodes, and fsynced on a majority when first committed. */
-    private void compareCommitted(WatchedPartition partition, Opening opening) {
+    private void compareCommitted(WatchedReplica partition, Opening opening) {
         Committed known = committed(partition.number);
         long before = known.endPosition;
         // A leader may write later than its quorum, and must be checked before the followers learn of the commit.
@@ -208,7 +208,7 @@ final class ReplicationChecker {
         }
     }
 
-    private void onCommitted(WatchedPartition partition, Committed known, RecordBatch batch) {
+    private void onCommitted(WatchedReplica partition, Committed known, RecordBatch batch) {
         totals.count("committed batches");
         if (batch.position() != known.endPosition) {
             world.violated(partition + " has " + batch + " as committed, others end at " + known.endPosition);
@@ -234,9 +234,9 @@ final class ReplicationChecker {
     }
 
     /** Usually the checked replica's own log. A follower is checked first only if the leader's disk is unreadable. */
-    private PartitionLog logOfLeader(WatchedPartition partition, Opening opening) {
+    private PartitionLog logOfLeader(WatchedReplica partition, Opening opening) {
         for (Machine machine : cluster.machines()) {
-            WatchedPartition other = machine.partition(partition.number);
+            WatchedReplica other = machine.partition(partition.number);
             Opening leading = other == null ? null : other.opening();
             if (leading != null && leading.engine.isLeading() && leading.log.epoch() >= opening.log.epoch()) {
                 return leading.log;
@@ -245,7 +245,7 @@ final class ReplicationChecker {
         return opening.log;
     }
 
-    private void requireMajority(WatchedPartition partition, Committed known, @Nullable Membership voting) {
+    private void requireMajority(WatchedReplica partition, Committed known, @Nullable Membership voting) {
         if (voting == null || replicas(voting, partition.number, known.endPosition) < voting.majority()) {
             world.violated(partition + " has as committed what no majority has on its disks, up to " + known.endPosition
                     + ": " + voting + ", forced " + fsynced);
@@ -284,7 +284,7 @@ final class ReplicationChecker {
     }
 
     /** Checks that a replica's files still hold the committed batches that it has fsynced, also after a crash. */
-    void auditDisk(WatchedPartition partition) {
+    void auditDisk(WatchedReplica partition) {
         Opening opening = partition.opening();
         if (opening != null && opening.isAtWork()) {
             totals.count("disks audited");
@@ -301,12 +301,12 @@ final class ReplicationChecker {
     // States
 
     /** Checks that replicas at the same applied position have the same state, whatever their role or checkpoint. */
-    void compareState(WatchedPartition partition, Opening opening) {
+    void compareState(WatchedReplica partition, Opening opening) {
         unlessDamaged(partition, () -> compareHash(partition, opening));
     }
 
     /** A check may meet the injected damage before the node does; {@link BitRot} checks the repair. */
-    private static void unlessDamaged(WatchedPartition partition, Runnable check) {
+    private static void unlessDamaged(WatchedReplica partition, Runnable check) {
         try {
             check.run();
         } catch (UncheckedIOException e) {
@@ -318,7 +318,7 @@ final class ReplicationChecker {
         }
     }
 
-    private void compareHash(WatchedPartition partition, Opening opening) {
+    private void compareHash(WatchedReplica partition, Opening opening) {
         long position = opening.log.appliedPosition();
         long found = opening.engine.state().stateHash();
         Long known = committed(partition.number).hashes.putIfAbsent(position, found);

@@ -15,6 +15,7 @@ import io.corduroy.simulation.application.NodeView;
 import io.corduroy.simulation.history.Ledger;
 import io.corduroy.simulation.history.Totals;
 import io.corduroy.simulation.network.SimulatedNetwork;
+import io.corduroy.simulation.node.DisconnectedClients;
 import io.corduroy.simulation.node.DispatchChecker;
 import io.corduroy.simulation.node.NodeSettings;
 import io.corduroy.simulation.node.PartitionFinalCheck;
@@ -76,7 +77,7 @@ public final class SimulatedCluster implements NodeView, AdminDesk {
         long sinceUs;
 
         @Nullable
-        WatchedPartition leader;
+        WatchedReplica leader;
 
         @Nullable
         DispatchChecker watch;
@@ -188,7 +189,7 @@ public final class SimulatedCluster implements NodeView, AdminDesk {
 
     @Override
     public void execute(AdminRequest request, Completion<List<Map<String, String>>> completion) {
-        onNextNode(completion, process -> process.operate(request, completion));
+        onNextNode(completion, process -> process.execute(request, completion));
     }
 
     private void onNextNode(Completion<?> completion, Consumer<MachineProcess> command) {
@@ -215,7 +216,7 @@ public final class SimulatedCluster implements NodeView, AdminDesk {
     }
 
     /** The open replicas of a partition. */
-    private List<WatchedPartition> replicas(int partition) {
+    private List<WatchedReplica> replicas(int partition) {
         return machines.stream()
                 .map(machine -> machine.partition(partition))
                 .flatMap(Stream::ofNullable)
@@ -234,7 +235,7 @@ public final class SimulatedCluster implements NodeView, AdminDesk {
     }
 
     /** A leader has started to serve; its predecessor's in-memory state is lost. */
-    DispatchChecker onNewEpoch(WatchedPartition leader, long epoch) {
+    DispatchChecker onNewEpoch(WatchedReplica leader, long epoch) {
         PartitionView throne = throne(leader.number);
         DispatchChecker watch = new DispatchChecker(world, this, leader.number, throne.acknowledged, ledger);
         if (epoch > throne.epoch) {
@@ -253,7 +254,7 @@ public final class SimulatedCluster implements NodeView, AdminDesk {
     /** The leader of a random partition; null if it is down or unknown. */
     @Nullable
     Machine leader(Chance chance) {
-        WatchedPartition leader = throne(chance.between(1, partitionCount())).leader;
+        WatchedReplica leader = throne(chance.between(1, partitionCount())).leader;
         return leader == null || !leader.process.machine.isUp() ? null : leader.process.machine;
     }
 
@@ -262,14 +263,14 @@ public final class SimulatedCluster implements NodeView, AdminDesk {
         return totals().of("reigns") > partitionCount();
     }
 
-    void onClientHere(ClientInstanceId client, WatchedPartition partition) {
+    void onClientHere(ClientInstanceId client, WatchedReplica partition) {
         PartitionView throne = throne(partition.number);
         if (throne.leader == partition) {
             throne.absences.onHere(client);
         }
     }
 
-    void onClientAway(ClientInstanceId client, WatchedPartition partition) {
+    void onClientAway(ClientInstanceId client, WatchedReplica partition) {
         PartitionView throne = throne(partition.number);
         if (throne.leader == partition) {
             throne.absences.onAway(client);
@@ -368,10 +369,10 @@ public final class SimulatedCluster implements NodeView, AdminDesk {
     private boolean isInAgreement(Partition partition) {
         int number = partition.number();
         long end = judge.committedEnd(number);
-        List<WatchedPartition> replicas = replicas(number);
+        List<WatchedReplica> replicas = replicas(number);
         Set<Integer> holders =
                 replicas.stream().map(copy -> copy.process.machine.number).collect(Collectors.toSet());
-        WatchedPartition leader = throne(number).leader;
+        WatchedReplica leader = throne(number).leader;
         return partition.copies().position() > 0
                 && !partition.isMoving()
                 && holders.equals(new HashSet<>(partition.replicas()))
@@ -389,7 +390,7 @@ public final class SimulatedCluster implements NodeView, AdminDesk {
     /** Compares the states of all replicas, which must have applied the same position. */
     public void compareStates() {
         for (int partition : thrones.keySet()) {
-            for (WatchedPartition copy : replicas(partition)) {
+            for (WatchedReplica copy : replicas(partition)) {
                 if (copy.opening() != null) {
                     judge.compareState(copy, copy.opening());
                 }
@@ -402,7 +403,7 @@ public final class SimulatedCluster implements NodeView, AdminDesk {
         return thrones.values().stream()
                 .map(throne -> throne.leader)
                 .flatMap(Stream::ofNullable)
-                .map(WatchedPartition::atRest)
+                .map(WatchedReplica::atRest)
                 .toList();
     }
 

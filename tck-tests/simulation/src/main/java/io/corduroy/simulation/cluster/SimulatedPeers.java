@@ -51,7 +51,7 @@ final class SimulatedPeers implements Peers {
             return;
         }
         known.add(from.node());
-        process.simulatedLoop(from.node()).happen(() -> {
+        process.loopFor(from.node()).happen(() -> {
             if (frame instanceof Said said) {
                 listener.onMessage(from.node(), said.partition(), said.message());
             } else if (frame instanceof Note note) {

@@ -150,7 +150,7 @@ public final class ZoneFaults {
                 if (process != null && asked.add(partition)) {
                     Map<String, String> queue =
                             Map.of("name", "zone probe " + ++probes, "layout", "" + partition, "partitions", "1");
-                    process.operate(
+                    process.execute(
                             new AdminRequest(AdminVerb.QUEUE_CREATE, new TreeMap<>(queue)),
                             Completion.of(rows -> unconfirmed.remove(partition), failure -> asked.remove(partition)));
                 }

@@ -14,44 +14,25 @@ import io.corduroy.metadata.PartitionCounts;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.MetadataImage;
-import io.corduroy.protocol.MetadataImage.PartitionInfo;
-import io.corduroy.protocol.codec.ProtocolCodec;
-import io.corduroy.server.admin.InternalClients;
-import io.corduroy.server.link.FrontDoor;
-import io.corduroy.server.link.GrowingPartitions;
-import io.corduroy.server.link.LinkContext;
-import io.corduroy.server.login.Authenticator;
-import io.corduroy.server.partition.DiskThreads;
-import io.corduroy.server.partition.MirrorGateway;
-import io.corduroy.server.partition.Neighbours;
 import io.corduroy.server.partition.PartitionActivation;
 import io.corduroy.server.partition.PartitionRunner;
-import io.corduroy.server.partition.PartitionRunner.PartitionIdentity;
-import io.corduroy.simulation.cluster.SimulatedProcess;
 import io.corduroy.simulation.node.DiskTrouble;
-import io.corduroy.simulation.node.NodeSettings;
 import io.corduroy.simulation.node.PartitionFinalCheck;
+import io.corduroy.simulation.node.StandaloneProcess;
 import io.corduroy.simulation.world.Chance;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A standalone server, new or promoted: the real partition runners, links and gateway on simulated threads. */
 public final class StandaloneSite implements Site {
 
-    private static final int MAX_FRAME_BYTES = 1 << 20;
-    private static final int MOST_LINKS = 10_000;
     private static final long LONGEST_DOWN_US = 1_500_000;
-    private static final long POLL_US = 10_000;
     private static final List<Long> EVERY_MS = List.of(1_000L, 3_000L, 20_000L);
 
     private final Environment environment;
@@ -162,102 +143,48 @@ public final class StandaloneSite implements Site {
         return address + (server == null ? " is down" : " has " + counts);
     }
 
-    /** One incarnation of the process. It starts and adds partitions in the order of the real server, without blocking. */
-    private final class Server extends SimulatedProcess {
+    /** One incarnation of the process. */
+    private final class Server extends StandaloneProcess {
         final List<PartitionFinalCheck> leaders = new ArrayList<>();
-        private final NodeSettings settings = environment.settings();
-        private final DiskThreads disks = startThreads(chance.between(1, 3));
-        private final Neighbours neighbours = new Neighbours(counts.hashModulus(), Optional.empty());
-        private final List<PartitionRunner> runners = new ArrayList<>();
-        private final List<CompletableFuture<PartitionIdentity>> starts = new ArrayList<>();
-        private MetadataImage image = new MetadataImage(0, List.of());
-        private @Nullable FrontDoor acceptor;
-        private @Nullable InternalClients internal;
         private boolean changing = true;
         private boolean failed;
         private int prepared;
 
         Server() {
-            super(environment.world());
+            super(environment.world(), environment.settings(), chance, counts);
         }
 
         void start() {
-            neighbours.grow(counts);
             neighbours.mirrorBudget().allow(environment.keepBytes());
-            startUpTo(counts.created(), this::listen);
+            startUpTo(counts.created(), disk.storage(), () -> {
+                listen(environment.network(), address);
+                activate();
+            });
         }
 
-        private void startUpTo(int total, Runnable next) {
-            while (runners.size() < total) {
-                int number = runners.size() + 1;
-                PartitionRunner runner =
-                        new PartitionRunner(number, loopFor(number - 1), disks, neighbours, world::nowMs);
-                runners.add(runner);
-                runner.setServing(acceptor != null);
-                try {
-                    starts.add(recover(runner));
-                } catch (IOException e) {
-                    onFailed(e);
-                    return;
-                }
-            }
-            await(() -> starts.stream().allMatch(start -> start.isDone() && !start.isCompletedExceptionally()), next);
-        }
-
-        private CompletableFuture<PartitionIdentity> recover(PartitionRunner runner) throws IOException {
+        @Override
+        protected Partition create(PartitionRunner runner, OpenedLog opened, PartitionLog transientLog) {
             int number = runner.number();
-            Storage storage = disk.storage();
-            OpenedLog opened = PartitionLog.open(storage.directory("partition-" + number), settings.log());
-            OpenedLog transients = PartitionLog.open(storage.directory("transient-" + number), settings.transientLog());
-            transients.replay(batch -> {});
             PartitionEngine engine =
-                    new PartitionEngine(number, settings.broker(), opened.log(), transients.log(), runner);
-            engine.recover(opened, newId(), world.nowMs());
+                    new PartitionEngine(number, environment.settings().broker(), opened.log(), transientLog, runner);
             leaders.add(
                     new PartitionFinalCheck(world, environment.totals(), number, engine, opened.log(), client -> true));
-            var unused = runner.whenFailed().thenAccept(this::onFailed);
-            return runner.start(engine, opened.log());
-        }
-
-        private void listen() {
-            image = currentImage();
-            LinkContext context = new LinkContext(
-                    1,
-                    ProtocolCodec.ofServer(MAX_FRAME_BYTES),
-                    () -> image,
-                    Optional::empty,
-                    LinkContext.ClusterDoor.NONE,
-                    new GrowingPartitions(runners),
-                    login -> CompletableFuture.completedFuture(Authenticator.Verdict.ACCEPTED),
-                    false,
-                    settings.broker().maxMessageBytes(),
-                    NodeSettings.CHUNK_BYTES,
-                    NodeSettings.CHUNK_BYTES,
-                    0,
-                    false);
-            FrontDoor opened = new FrontDoor(context, MOST_LINKS);
-            acceptor = opened;
-            opened.serveMirrors(new MirrorGateway(neighbours, this::newId));
-            internal = new InternalClients(1, loopFor(0), opened, this::newId);
-            neighbours.forwardWith(internal);
-            environment.network().listen(address, side -> accept(side, opened));
-            runners.forEach(runner -> runner.setServing(true));
-            activate();
+            return new Partition(engine, runner);
         }
 
         /** Adds partitions or, once they are active, creates a queue on the last. */
         void grow(int total, Consumer<DestinationName> whenPlaced) {
             if (!changing && counts.created() < total) {
                 changing = true;
-                run(() -> startUpTo(total, () -> {
+                run(() -> startUpTo(total, disk.storage(), () -> {
                     environment.totals().count("additions of partitions");
                     store(counts.withCreated(total));
                     activate();
                 }));
-            } else if (!changing && !hasPlaced && internal != null) {
+            } else if (!changing && !hasPlaced) {
                 hasPlaced = true;
                 String name = "placed on " + total;
-                internal.runAlone(
+                execute(
                         new AdminRequest(
                                 AdminVerb.QUEUE_CREATE, new TreeMap<>(Map.of("name", name, "layout", "" + total))),
                         Completion.of(
@@ -274,8 +201,7 @@ public final class StandaloneSite implements Site {
             new PartitionActivation(runners.get(0), neighbours, count -> prepared = count).start();
             await(() -> prepared >= counts.created(), () -> {
                 store(counts.withActive(counts.created()));
-                image = currentImage();
-                Objects.requireNonNull(acceptor).tell(image);
+                announcePartitions();
                 changing = false;
             });
         }
@@ -285,29 +211,13 @@ public final class StandaloneSite implements Site {
             neighbours.grow(newer);
         }
 
-        private MetadataImage currentImage() {
-            List<PartitionInfo> active = new ArrayList<>();
-            for (int number = 1; number <= counts.active(); number++) {
-                PartitionIdentity ready = starts.get(number - 1).join();
-                active.add(new PartitionInfo(number, 1, "", ready.epoch(), ready.logId()));
-            }
-            return new MetadataImage(1L + counts.active() - counts.hashModulus(), active, counts.hashModulus());
-        }
-
-        private void await(BooleanSupplier condition, Runnable next) {
-            after(POLL_US, () -> run(condition.getAsBoolean() ? next : () -> await(condition, next)));
-        }
-
-        private long newId() {
-            return chance.between(1, Long.MAX_VALUE - 1);
-        }
-
         boolean isAtRest() {
             return !changing && !failed;
         }
 
         /** An operator restarts the process. */
-        private void onFailed(Throwable why) {
+        @Override
+        protected void onFailed(Throwable why) {
             if (why instanceof SimulatedCrash) {
                 return;
             }
@@ -318,33 +228,12 @@ public final class StandaloneSite implements Site {
             after(chance.between(1_000L, LONGEST_DOWN_US), () -> crash(chance.oneIn(2)));
         }
 
-        void die(boolean power) {
-            markDead();
-            breakLinks(power);
-        }
-
-        @Override
-        protected long nowNs() {
-            return world.nowUs() * 1_000;
-        }
-
-        /** A due timer is set again until the turn ends, so it is a little late: it would spin during a stall. */
-        @Override
-        protected long worldUs(long ms) {
-            return ms * 1_000 + 500;
-        }
-
         /** A stalled loop makes the ends of a cut lie far apart, or lets its hold time out. */
         @Override
         protected long turnUs() {
             return faulty && stalls && chance.oneIn(50)
                     ? chance.between(1_000L, chance.oneIn(20) ? 300_000L : 20_000L)
-                    : chance.delayUs(settings.usualTurnUs());
-        }
-
-        @Override
-        protected long diskTakesUs() {
-            return chance.delayUs(settings.usualFlushUs());
+                    : super.turnUs();
         }
 
         @Override

@@ -36,7 +36,7 @@ public interface Mutant {
         return message;
     }
 
-    /** Whether partitions are notified of lost links. */
+    /** Whether partitions are notified of links that end without Bye. */
     default boolean hearsOfLostLinks() {
         return true;
     }

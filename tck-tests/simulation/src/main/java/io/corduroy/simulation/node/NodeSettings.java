@@ -2,14 +2,29 @@ package io.corduroy.simulation.node;
 
 import io.corduroy.broker.BrokerConfig;
 import io.corduroy.log.LogConfig;
+import io.corduroy.log.OpenedLog;
+import io.corduroy.log.PartitionLog;
+import io.corduroy.log.storage.Storage;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSettings;
 import io.corduroy.protocol.InvalidArgumentException;
+import io.corduroy.protocol.MetadataImage;
+import io.corduroy.protocol.codec.ProtocolCodec;
+import io.corduroy.server.link.FrontDoor;
+import io.corduroy.server.link.GrowingPartitions;
+import io.corduroy.server.link.LinkContext;
+import io.corduroy.server.login.Authenticator;
+import io.corduroy.server.partition.PartitionDoor;
 import io.corduroy.simulation.world.Thresholds;
 import io.corduroy.simulation.world.Tunings;
+import java.io.IOException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * The settings of a simulated node.
@@ -28,6 +43,9 @@ public record NodeSettings(
 
     /** The chunk size of large bodies. */
     public static final int CHUNK_BYTES = 4 << 10;
+
+    private static final int MAX_FRAME_BYTES = 1 << 20;
+    private static final int MOST_LINKS = 10_000;
 
     /** The same settings, except for changes to those of some destinations. */
     public NodeSettings withDestinations(Predicate<DestinationName> which, Map<String, String> changes) {
@@ -72,5 +90,38 @@ public record NodeSettings(
     /** The chunk size; 0 if chunks do not fit into a record. */
     public int chunkBytes() {
         return log.maxRecordBytes() > 2 * CHUNK_BYTES - 1 ? CHUNK_BYTES : 0;
+    }
+
+    /** Opens a partition's log of non-persistent messages, which a restart must have emptied. */
+    public PartitionLog openTransientLog(Storage storage, int partition) throws IOException {
+        OpenedLog opened = PartitionLog.open(storage.directory("transient-" + partition), transientLog);
+        opened.replay(batch -> {
+            throw new IllegalStateException("the transient log is not empty after a restart");
+        });
+        return opened.log();
+    }
+
+    /** The server's acceptor, which takes every login. {@link LinkContext} explains the parameters. */
+    public FrontDoor acceptor(
+            int node,
+            Supplier<MetadataImage> image,
+            Supplier<Optional<String>> elsewhere,
+            LinkContext.ClusterDoor cluster,
+            List<? extends PartitionDoor> doors) {
+        LinkContext context = new LinkContext(
+                node,
+                ProtocolCodec.ofServer(MAX_FRAME_BYTES),
+                image,
+                elsewhere,
+                cluster,
+                new GrowingPartitions(doors),
+                login -> CompletableFuture.completedFuture(Authenticator.Verdict.ACCEPTED),
+                false,
+                broker.maxMessageBytes(),
+                CHUNK_BYTES,
+                CHUNK_BYTES,
+                0,
+                false);
+        return new FrontDoor(context, MOST_LINKS);
     }
 }

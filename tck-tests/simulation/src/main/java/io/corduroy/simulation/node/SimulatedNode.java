@@ -1,10 +1,14 @@
 package io.corduroy.simulation.node;
 
 import io.corduroy.client.engine.Completion;
+import io.corduroy.log.OpenedLog;
+import io.corduroy.log.PartitionLog;
 import io.corduroy.log.sim.SimulatedCrash;
 import io.corduroy.log.sim.SimulatedDisk;
+import io.corduroy.metadata.PartitionCounts;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.ClientInstanceId;
+import io.corduroy.server.partition.PartitionRunner;
 import io.corduroy.simulation.application.NodeView;
 import io.corduroy.simulation.history.Ledger;
 import io.corduroy.simulation.history.Totals;
@@ -14,12 +18,10 @@ import io.corduroy.simulation.script.AdminDesk;
 import io.corduroy.simulation.script.OpenCalls;
 import io.corduroy.simulation.world.Chance;
 import io.corduroy.simulation.world.World;
-import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** A simulated standalone machine: a disk, and a node process that crashes and restarts. */
@@ -33,23 +35,19 @@ public final class SimulatedNode implements NodeView, AdminDesk {
 
     private static final String ADDRESS = "node";
 
-    private final World world;
+    final World world;
+    final Totals totals;
+    final Mutant mutant;
+    final Chance chance;
+    final RoundTrips roundTrips;
     private final SimulatedNetwork network;
     private final NodeSettings settings;
     private final Ledger ledger;
-    private final Totals totals;
-    private final Mutant mutant;
-    private final Chance chance;
-    private SimulatedDisk disk;
     private final DiskTrouble diskTrouble;
-    final RoundTrips roundTrips;
-    private final TreeMap<ClientInstanceId, Long> awaySinceMs = new TreeMap<>();
-    private final TreeMap<ClientInstanceId, Long> wasAwaySinceMs = new TreeMap<>();
-    /** By client: the partitions that may have expired it without its knowledge. */
-    private final TreeMap<ClientInstanceId, TreeSet<Integer>> unaware = new TreeMap<>();
-
+    private final List<DisconnectedClients> absences = new ArrayList<>();
     private final TreeMap<Integer, DispatchChecker.Acknowledged> acknowledged = new TreeMap<>();
-    private @Nullable NodeProcess process;
+    private SimulatedDisk disk;
+    private @Nullable Server process;
     private long life = 1;
     private boolean calm;
 
@@ -64,6 +62,9 @@ public final class SimulatedNode implements NodeView, AdminDesk {
         disk = new SimulatedDisk(chance.between(0, Long.MAX_VALUE - 1));
         diskTrouble = new DiskTrouble(world, disk, totals, "disk");
         roundTrips = new RoundTrips(world, totals);
+        while (absences.size() < settings.partitions()) {
+            absences.add(new DisconnectedClients(world, settings.broker().graceMs()));
+        }
     }
 
     /** Starts the process. It may crash during recovery. */
@@ -73,24 +74,10 @@ public final class SimulatedNode implements NodeView, AdminDesk {
             totals.count("crashes planned during recovery");
         }
         diskTrouble.countSparseSegments();
-        NodeProcess starting =
-                new NodeProcess(world, settings, chance, mutant.storage(disk.storage()), this, totals, mutant);
+        absences.forEach(DisconnectedClients::onNewEpoch);
+        Server starting = new Server();
         process = starting;
-        long failuresBefore = totals.of("failed forces");
-        try {
-            starting.start(chance.between(1, Long.MAX_VALUE - 1));
-            totals.count("starts");
-            network.listen(ADDRESS, starting::accept);
-        } catch (SimulatedCrash e) {
-            totals.count("crashes during recovery");
-            crash(chance.oneIn(2));
-        } catch (IOException e) {
-            if (failuresBefore == totals.of("failed forces")) {
-                world.violated("does not start again: " + e);
-            } else {
-                crash(false); // the crash schedules another start
-            }
-        }
+        starting.run(starting::start);
     }
 
     /** Schedules a crash during one of the next disk operations. */
@@ -102,30 +89,30 @@ public final class SimulatedNode implements NodeView, AdminDesk {
 
     /** The process begins an orderly shutdown, which may or may not be complete when it ends. */
     public void shutDown() {
-        NodeProcess stopping = process;
+        Server stopping = process;
         if (stopping != null) {
             totals.count("shutdowns");
-            stopping.guarded(() -> stopping.partitions().forEach(SimulatedPartition::prepareStop));
+            stopping.stop(chance.oneIn(2));
             stopping.after(chance.between(1_000L, 200_000L), () -> crash(false));
         }
     }
 
     /** Stops the process once its last records are durable, and runs an action when its clients have had time to resume. */
     public void restartInOrder(Runnable then) {
-        NodeProcess stopping = process;
+        Server stopping = process;
         if (stopping == null) {
             then.run();
             return;
         }
         totals.count("orderly restarts");
-        stopping.guarded(() -> stopping.partitions().forEach(SimulatedPartition::prepareStop));
+        stopping.stop(false);
         stopping.after(ORDERLY_STOP_US, () -> crash(false));
         world.after(ORDERLY_STOP_US + 2 * LONGEST_DOWN_US, then);
     }
 
     /** Kills the process or cuts the power, and schedules a restart. */
     public void crash(boolean power) {
-        NodeProcess dying = process;
+        Server dying = process;
         if (dying == null) {
             return;
         }
@@ -151,25 +138,6 @@ public final class SimulatedNode implements NodeView, AdminDesk {
         acknowledged.clear();
     }
 
-    /** A disk operation has hit the scheduled crash. */
-    void onSimulatedCrash() {
-        crash(!chance.oneIn(3));
-    }
-
-    /** A partition has failed; an operator restarts the process after a while. */
-    void onPartitionFailed(NodeProcess failed, int partition, Throwable why) {
-        totals.count("failed partitions");
-        world.note("partition failed", why, partition);
-        if (totals.of("failed forces") == 0) {
-            world.violated("partition " + partition + " has stopped: " + why);
-        }
-        world.after(chance.between(1_000L, LONGEST_DOWN_US), () -> {
-            if (process == failed) {
-                crash(chance.oneIn(2));
-            }
-        });
-    }
-
     /** Stops injecting faults. */
     public void calmDown() {
         calm = true;
@@ -191,24 +159,12 @@ public final class SimulatedNode implements NodeView, AdminDesk {
         return settings;
     }
 
-    public boolean isUp() {
-        return process != null;
-    }
-
-    public @Nullable NodeProcess process() {
-        return process;
-    }
-
-    SimulatedNetwork network() {
-        return network;
-    }
-
     @Override
     public void changePolicy(AdminRequest request, Completion<List<Map<String, String>>> completion) {
         if (process == null) {
             completion.onFailed(OpenCalls.NODE_DOWN);
         } else {
-            process.clients.changePolicy(request, completion);
+            process.changePolicy(request, completion);
         }
     }
 
@@ -217,7 +173,7 @@ public final class SimulatedNode implements NodeView, AdminDesk {
         if (process == null) {
             completion.onFailed(OpenCalls.NODE_DOWN);
         } else {
-            process.clients.execute(request, completion);
+            process.execute(request, completion);
         }
     }
 
@@ -230,19 +186,19 @@ public final class SimulatedNode implements NodeView, AdminDesk {
 
     /** Compares each partition's state with the state that recovery from the disk would produce. */
     public void compareWithReplay() {
-        NodeProcess running = process;
+        Server running = process;
         if (running != null) {
-            running.partitions()
-                    .forEach(partition -> new StateComparison(world, settings, disk, totals).check(partition));
+            running.partitions.forEach(
+                    partition -> new StateComparison(world, settings, disk, totals).check(partition));
         }
     }
 
     /** Its partitions, for the final checks; none if it is down. */
     public List<PartitionFinalCheck> atRest() {
-        NodeProcess running = process;
+        Server running = process;
         return running == null
                 ? List.of()
-                : running.partitions().stream().map(SimulatedPartition::atRest).toList();
+                : running.partitions.stream().map(StandalonePartition::atRest).toList();
     }
 
     @Override
@@ -267,48 +223,99 @@ public final class SimulatedNode implements NodeView, AdminDesk {
 
     // Client expiry
 
-    /** A partition has attached the client. Partitions do so one by one, and their responses arrive later. */
-    void onClientHere(ClientInstanceId client, int partition) {
-        Long since = awaySinceMs.remove(client);
-        if (since != null) {
-            wasAwaySinceMs.put(client, since);
-        }
-        Long wasSince = wasAwaySinceMs.get(client);
-        if (wasSince != null && world.nowMs() - wasSince >= settings.broker().graceMs()) {
-            TreeSet<Integer> partitions = unaware.computeIfAbsent(client, c -> new TreeSet<>());
-            partitions.add(partition);
-            if (since != null) { // the other partitions have expired it too, and it does not know yet
-                IntStream.rangeClosed(1, settings.partitions()).forEach(partitions::add);
-            }
-        }
+    DisconnectedClients absences(int partition) {
+        return absences.get(partition - 1);
     }
 
     @Override
     public void onAttached(ClientInstanceId client, int partition) {
-        TreeSet<Integer> partitions = unaware.get(client);
-        if (partitions != null) {
-            partitions.remove(partition);
-        }
+        absences(partition).onTold(client);
     }
 
     @Override
     public boolean mayHaveExpired(ClientInstanceId client, int partition) {
-        TreeSet<Integer> partitions = unaware.get(client);
-        return mayHaveExpired(client) || (partitions != null && partitions.contains(partition));
-    }
-
-    void onClientAway(ClientInstanceId client) {
-        awaySinceMs.put(client, world.nowMs());
-    }
-
-    /** A restart renews the grace period of every client that has not expired. */
-    void onProcessStarted() {
-        awaySinceMs.replaceAll((client, since) -> mayHaveExpired(client) ? since : Long.valueOf(world.nowMs()));
+        return absences(partition).mayHaveGivenUp(client);
     }
 
     @Override
     public boolean mayHaveExpired(ClientInstanceId client) {
-        Long since = awaySinceMs.get(client);
-        return since != null && world.nowMs() - since >= settings.broker().graceMs();
+        return absences.stream().anyMatch(partition -> partition.mayHaveGivenUp(client));
+    }
+
+    /** One incarnation of the process. */
+    final class Server extends StandaloneProcess {
+        private final List<StandalonePartition> partitions = new ArrayList<>();
+        private final long failedFsyncsBefore = totals.of("failed forces");
+        private boolean recovering = true;
+
+        private Server() {
+            super(SimulatedNode.this.world, settings, chance, PartitionCounts.of(settings.partitions()));
+        }
+
+        private void start() {
+            startUpTo(settings.partitions(), mutant.storage(disk.storage()), () -> listen(network, ADDRESS));
+            recovering = false;
+        }
+
+        @Override
+        protected Partition create(PartitionRunner runner, OpenedLog opened, PartitionLog transientLog) {
+            opened.cut().ifPresent(cut -> totals.count("torn tails"));
+            StandalonePartition partition =
+                    new StandalonePartition(SimulatedNode.this, this, runner, opened.log(), transientLog);
+            partitions.add(partition);
+            return new Partition(partition.engine, partition);
+        }
+
+        StandalonePartition partition(int number) {
+            return partitions.get(number - 1);
+        }
+
+        @Override
+        protected void endTurn(int partition, Runnable end) {
+            partition(partition).endTurn(end);
+        }
+
+        /** Stops the partitions in order. A standalone server closes its links first, but a leader that hands over does not. */
+        private void stop(boolean closesLinks) {
+            if (closesLinks && isListening()) {
+                acceptor().close();
+            }
+            for (PartitionRunner runner : runners) {
+                var unused = runner.stop(); // the process ends at a set time, finished or not
+            }
+        }
+
+        /** Only a failed fsync may stop a partition. An operator then restarts the process, at once if it did not start. */
+        @Override
+        protected void onFailed(Throwable why) {
+            if (disk.isCrashed()) {
+                return;
+            }
+            world.note("partition failed", why, 0);
+            if (totals.of("failed forces") == failedFsyncsBefore || !diskTrouble.explains(why)) {
+                world.violated((recovering ? "does not start again: " : "a partition has stopped: ") + why);
+                world.trace().onException(why);
+            } else if (recovering) {
+                crash(false);
+            } else {
+                totals.count("failed partitions");
+                after(chance.between(1_000L, LONGEST_DOWN_US), () -> crash(chance.oneIn(2)));
+            }
+        }
+
+        @Override
+        protected void run(Runnable task) {
+            try {
+                task.run();
+            } catch (SimulatedCrash e) {
+                totals.add("crashes during recovery", recovering ? 1 : 0);
+            } catch (RuntimeException e) {
+                world.violated("the server threw " + e);
+                world.trace().onException(e);
+            }
+            if (!isDead() && disk.isCrashed()) { // also if the server caught the crash as an ordinary failure
+                crash(!chance.oneIn(3));
+            }
+        }
     }
 }

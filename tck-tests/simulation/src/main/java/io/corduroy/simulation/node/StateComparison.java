@@ -41,15 +41,15 @@ public final class StateComparison {
     }
 
     /** Does nothing while the partition has unapplied records. */
-    void check(SimulatedPartition partition) {
-        if (!partition.engine().isSettled() || partition.engine().isFailed() || disk.isCrashed()) {
+    void check(StandalonePartition partition) {
+        if (!partition.engine.isSettled() || partition.failure().isPresent() || disk.isCrashed()) {
             return;
         }
-        Footprint footprint = new Footprint(partition.engine().state());
+        Footprint footprint = new Footprint(partition.engine.state());
         if (footprint.delayed().bytes() > 0 && footprint.pageableDelayedBytes() == 0) {
             totals.count("states compared with a paged schedule");
         }
-        long expected = partition.engine().state().stateHash();
+        long expected = partition.engine.state().stateHash();
         SimulatedDisk copy = disk.copy(1);
         compare(partition, expected, copy, "a checkpoint and the batches after it");
         if (partition.isWhole()) {
@@ -60,7 +60,7 @@ public final class StateComparison {
         }
     }
 
-    private void compare(SimulatedPartition partition, long expected, SimulatedDisk copy, String from) {
+    private void compare(StandalonePartition partition, long expected, SimulatedDisk copy, String from) {
         try {
             long found = replayed(partition.number(), copy.storage(), settings, world.nowMs());
             totals.count("states compared");
@@ -76,11 +76,8 @@ public final class StateComparison {
     /** The hash of the state that a partition recovers from a directory, which it may change. */
     public static long replayed(int number, Storage storage, NodeSettings settings, long nowMs) throws IOException {
         OpenedLog opened = PartitionLog.open(storage.directory("partition-" + number), settings.log());
-        OpenedLog openedTransient =
-                PartitionLog.open(storage.directory("transient-" + number), settings.transientLog());
-        openedTransient.replay(batch -> {});
-        PartitionEngine engine =
-                new PartitionEngine(number, settings.broker(), opened.log(), openedTransient.log(), new NoOpShell());
+        PartitionEngine engine = new PartitionEngine(
+                number, settings.broker(), opened.log(), settings.openTransientLog(storage, number), new NoOpShell());
         engine.recover(opened, 1, nowMs);
         return engine.state().stateHash();
     }

@@ -1,4 +1,4 @@
-/** The standalone node under test: real log and broker, simulated threads, and a disk that loses unsynced writes. */
+/** The real standalone server on a simulated machine, and the checks of a partition that a cluster shares with it. */
 @NullMarked
 package io.corduroy.simulation.node;
 

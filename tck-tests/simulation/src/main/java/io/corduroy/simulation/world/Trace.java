@@ -23,7 +23,7 @@ public final class Trace {
     private final boolean keeps;
     private final Deque<Entry> last = new ArrayDeque<>();
     private long hash = 1;
-    private @Nullable RuntimeException exception;
+    private @Nullable Throwable exception;
 
     Trace(boolean keeps) {
         this.keeps = keeps;
@@ -41,11 +41,11 @@ public final class Trace {
     }
 
     /** Keeps an exception for its stack trace. */
-    public void onException(RuntimeException thrown) {
+    public void onException(Throwable thrown) {
         exception = thrown;
     }
 
-    public Optional<RuntimeException> exception() {
+    public Optional<Throwable> exception() {
         return Optional.ofNullable(exception);
     }
 

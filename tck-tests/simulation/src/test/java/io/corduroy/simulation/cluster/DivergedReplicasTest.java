@@ -10,7 +10,7 @@ import io.corduroy.log.LogConfig;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.server.cluster.DirectoryMark;
-import io.corduroy.simulation.cluster.WatchedPartition.Opening;
+import io.corduroy.simulation.cluster.WatchedReplica.Opening;
 import io.corduroy.simulation.history.Ledger;
 import io.corduroy.simulation.history.Totals;
 import io.corduroy.simulation.network.SimulatedNetwork;
@@ -164,7 +164,7 @@ class DivergedReplicasTest {
         }
 
         private static @Nullable Opening openingOn(Machine machine) {
-            WatchedPartition partition = machine.partition(1);
+            WatchedReplica partition = machine.partition(1);
             return partition == null ? null : partition.opening();
         }
 

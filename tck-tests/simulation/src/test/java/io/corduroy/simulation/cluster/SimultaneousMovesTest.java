@@ -104,7 +104,7 @@ class SimultaneousMovesTest {
         /** Adds the first row of the response to a list. */
         void start(int node, AdminVerb verb, Map<String, String> arguments, List<Map<String, String>> responses) {
             Objects.requireNonNull(cluster.machines().get(node).process())
-                    .operate(
+                    .execute(
                             new AdminRequest(verb, new TreeMap<>(arguments)),
                             Completion.of(
                                     rows -> responses.add(rows.isEmpty() ? Map.of() : rows.get(0)),

@@ -1,6 +1,8 @@
-package io.corduroy.simulation.cluster;
+package io.corduroy.simulation.process;
 
+import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.frame.Frame;
+import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.server.link.FrontDoor;
 import io.corduroy.simulation.network.LinkEnd;
 import io.corduroy.simulation.network.SimulatedLink;
@@ -137,6 +139,9 @@ final class NodeLink implements Link<Frame>, LinkEnd {
 
     @Override
     public void closeAfter(Frame lastFrame, String reason) {
+        if (lastFrame instanceof ServerFrame.Refused refused && refused.code() == ErrorCode.PROTOCOL) {
+            process.world.violated("a client has broken the protocol: " + reason);
+        }
         send(lastFrame);
         close(reason);
     }

@@ -1,4 +1,4 @@
-package io.corduroy.simulation.cluster;
+package io.corduroy.simulation.process;
 
 import io.corduroy.server.partition.DiskTasks;
 import java.util.ArrayDeque;
@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Queue;
 
 /** A simulated disk thread or pool. A task takes time, and its results become visible when it completes. */
-final class SimulatedDiskThread implements DiskTasks {
+public final class SimulatedDiskThread implements DiskTasks {
 
     private final SimulatedProcess process;
     private final boolean alone;

@@ -1,4 +1,4 @@
-package io.corduroy.simulation.cluster;
+package io.corduroy.simulation.process;
 
 import io.corduroy.simulation.world.ScheduledEvent;
 import io.corduroy.transport.Cancellable;
@@ -7,7 +7,7 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 
 /** A simulated event loop. An external event starts a turn, which ends a little later. */
-final class SimulatedLoop implements Loop {
+public final class SimulatedLoop implements Loop {
 
     private final SimulatedProcess process;
     private final Queue<Runnable> tasks = new ArrayDeque<>();
@@ -19,7 +19,7 @@ final class SimulatedLoop implements Loop {
     }
 
     /** Runs an event on this loop now. If it queues tasks, the turn ends soon. */
-    void happen(Runnable event) {
+    public void happen(Runnable event) {
         process.runOn(this, event);
     }
 

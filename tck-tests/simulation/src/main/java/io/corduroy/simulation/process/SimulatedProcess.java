@@ -1,27 +1,35 @@
-package io.corduroy.simulation.cluster;
+package io.corduroy.simulation.process;
 
+import io.corduroy.client.engine.Completion;
+import io.corduroy.protocol.AdminRequest;
+import io.corduroy.server.admin.InternalClients;
 import io.corduroy.server.link.FrontDoor;
 import io.corduroy.server.partition.DiskTasks;
 import io.corduroy.server.partition.DiskThreads;
+import io.corduroy.server.partition.Neighbours;
 import io.corduroy.server.partition.StripedDiskTasks;
 import io.corduroy.simulation.network.LinkEnd;
 import io.corduroy.simulation.network.SimulatedLink;
+import io.corduroy.simulation.script.AdminDesk;
+import io.corduroy.simulation.script.OpenCalls;
 import io.corduroy.simulation.world.ScheduledEvent;
 import io.corduroy.simulation.world.World;
-import io.corduroy.transport.Loop;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /** The loops, disk threads and client links of a server's process. It runs no events while it is suspended or after it has died. */
-public abstract class SimulatedProcess {
+public abstract class SimulatedProcess implements AdminDesk {
 
     protected final World world;
     private final List<SimulatedLoop> loops = new ArrayList<>();
     private final List<NodeLink> links = new ArrayList<>();
     private final Queue<Runnable> whenAwake = new ArrayDeque<>();
+    private final OpenCalls calls = new OpenCalls();
+    private @Nullable InternalClients internal;
     private @Nullable SimulatedLoop loopAtWork;
     private @Nullable SimulatedDiskThread diskAtWork;
     private List<DiskTasks> flushing = List.of();
@@ -52,7 +60,7 @@ public abstract class SimulatedProcess {
 
     /** Passes a client's link to the server. */
     protected final LinkEnd accept(SimulatedLink.Side side, FrontDoor acceptor) {
-        NodeLink link = new NodeLink(this, simulatedLoop(++accepted), side, acceptor);
+        NodeLink link = new NodeLink(this, loopFor(++accepted), side, acceptor);
         links.add(link);
         if (asleep) {
             link.freeze(true);
@@ -70,21 +78,49 @@ public abstract class SimulatedProcess {
         links.forEach(link -> link.vanish(power));
     }
 
-    // Lifecycle
+    // Internal clients
 
-    protected final void markDead() {
-        dead = true;
+    /** From now on these clients serve the partitions and carry out commands, which fail until then. */
+    protected final void useInternalClients(InternalClients clients, Neighbours neighbours) {
+        internal = clients;
+        neighbours.forwardWith(clients);
     }
 
-    protected final boolean isDead() {
+    @Override
+    public final void execute(AdminRequest request, Completion<List<Map<String, String>>> completion) {
+        if (internal == null) {
+            completion.onFailed(OpenCalls.NODE_DOWN);
+        } else {
+            internal.runAlone(request, calls.add(completion));
+        }
+    }
+
+    @Override
+    public final void changePolicy(AdminRequest request, Completion<List<Map<String, String>>> completion) {
+        if (internal == null) {
+            completion.onFailed(OpenCalls.NODE_DOWN);
+        } else {
+            internal.run(operation -> operation.executeAt(1, request), calls.add(completion));
+        }
+    }
+
+    // Lifecycle
+
+    /** Ends the process's events, and fails its commands. */
+    protected final void markDead() {
+        dead = true;
+        calls.failAll();
+    }
+
+    public final boolean isDead() {
         return dead;
     }
 
-    final boolean isAsleep() {
+    public final boolean isAsleep() {
         return asleep;
     }
 
-    final void sleep(long durationUs) {
+    public final void sleep(long durationUs) {
         asleep = true;
         links.forEach(link -> link.freeze(true));
         world.after(durationUs, this::wake);
@@ -103,11 +139,11 @@ public abstract class SimulatedProcess {
     }
 
     /** Schedules an event, which is dropped if the process has died by then. */
-    protected final ScheduledEvent after(long delayUs, Runnable action) {
+    public final ScheduledEvent after(long delayUs, Runnable action) {
         return world.after(delayUs, () -> whenAwake(action));
     }
 
-    final void whenAwake(Runnable action) {
+    public final void whenAwake(Runnable action) {
         if (asleep && !dead) {
             whenAwake.add(action);
         } else if (!dead) {
@@ -130,24 +166,20 @@ public abstract class SimulatedProcess {
     }
 
     /** Consecutive numbers take the loops in turn. */
-    protected final Loop loopFor(int number) {
-        return simulatedLoop(number);
-    }
-
-    final SimulatedLoop simulatedLoop(int number) {
+    public final SimulatedLoop loopFor(int number) {
         return loops.get(number % loops.size());
     }
 
     /** Continues a disk thread once a call to the disk has returned. */
-    void afterDiskCall(SimulatedDiskThread thread, Runnable next) {
+    protected void afterDiskCall(SimulatedDiskThread thread, Runnable next) {
         after(diskTakesUs(), next);
     }
 
-    final boolean isFlushThread(SimulatedDiskThread thread) {
+    protected final boolean isFlushThread(SimulatedDiskThread thread) {
         return flushing.contains(thread);
     }
 
-    final boolean isOnALoop() {
+    public final boolean isOnALoop() {
         return loopAtWork != null && diskAtWork == null;
     }
 
@@ -156,7 +188,7 @@ public abstract class SimulatedProcess {
     }
 
     /** Whether the caller is on a flush thread, which partitions share. */
-    final boolean isFlushing() {
+    protected final boolean isFlushing() {
         return diskAtWork != null && isFlushThread(diskAtWork);
     }
 

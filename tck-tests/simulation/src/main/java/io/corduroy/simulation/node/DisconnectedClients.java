@@ -1,4 +1,4 @@
-package io.corduroy.simulation.cluster;
+package io.corduroy.simulation.node;
 
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.simulation.world.World;
@@ -8,7 +8,7 @@ import java.util.TreeSet;
 /**
  * Tracks since when clients are disconnected from a partition's leader, which may expire them after the grace period.
  */
-final class DisconnectedClients {
+public final class DisconnectedClients {
 
     private final World world;
     private final long graceMs;
@@ -19,13 +19,13 @@ final class DisconnectedClients {
 
     private long latestUs;
 
-    DisconnectedClients(World world, long graceMs) {
+    public DisconnectedClients(World world, long graceMs) {
         this.world = world;
         this.graceMs = graceMs;
     }
 
     /** A new epoch restarts the grace period of every client that has not expired. */
-    void onNewEpoch() {
+    public void onNewEpoch() {
         for (ClientInstanceId client : known) {
             if (!isGivenUp(client)) {
                 sinceMs.put(client, world.nowMs());
@@ -33,7 +33,7 @@ final class DisconnectedClients {
         }
     }
 
-    void onHere(ClientInstanceId client) {
+    public void onHere(ClientInstanceId client) {
         known.add(client);
         if (isGivenUp(client)) {
             unaware.add(client);
@@ -41,22 +41,22 @@ final class DisconnectedClients {
         sinceMs.remove(client);
     }
 
-    void onAway(ClientInstanceId client) {
+    public void onAway(ClientInstanceId client) {
         latestUs = world.nowUs();
         sinceMs.put(client, world.nowMs());
     }
 
     /** The client has received the response to its attach. */
-    void onTold(ClientInstanceId client) {
+    public void onTold(ClientInstanceId client) {
         unaware.remove(client);
     }
 
-    boolean mayHaveGivenUp(ClientInstanceId client) {
+    public boolean mayHaveGivenUp(ClientInstanceId client) {
         return unaware.contains(client) || isGivenUp(client);
     }
 
     /** The time of the last disconnect; 0 if none. */
-    long latestUs() {
+    public long latestUs() {
         return latestUs;
     }
 
