@@ -35,5 +35,10 @@
             <artifactId>re2j</artifactId>
             <version>${re2j.version}</version>
         </dependency>
+        <dependency>
+            <groupId>io.corduroy</groupId>
+            <artifactId>corduroy-harness</artifactId>
+            <scope>test</scope>
+        </dependency>
     </dependencies>
 </project>

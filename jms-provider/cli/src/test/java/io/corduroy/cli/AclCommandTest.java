@@ -7,16 +7,15 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.corduroy.harness.Await;
+import io.corduroy.harness.ClusterBuilder;
 import io.corduroy.server.Node;
 import io.corduroy.server.config.NodeConfig;
-import io.corduroy.transport.LocalPorts;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
 import jakarta.jms.JMSSecurityException;
 import jakarta.jms.MessageProducer;
 import jakarta.jms.Queue;
 import jakarta.jms.Session;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -172,17 +171,17 @@ class AclCommandTest {
     @Test
     @Tag("full")
     void aNodeThatMissedTheRulesNeverServesWithoutThem() throws Exception {
-        int port = LocalPorts.reserve(8);
-        try (SecuredNode second = member(2, port);
-                SecuredNode third = member(3, port)) {
-            try (SecuredNode first = member(1, port)) {
+        ClusterBuilder cluster = new ClusterBuilder(directory, 3);
+        try (SecuredNode second = new SecuredNode(cluster.settings(2));
+                SecuredNode third = new SecuredNode(cluster.settings(3))) {
+            try (SecuredNode first = new SecuredNode(cluster.settings(1))) {
                 awaitSuccess(first, "cluster status --check");
             }
             awaitSuccess(second, "queue list");
             second.administer(SETUP);
             assertEnforced(third);
 
-            try (SecuredNode first = member(1, port)) {
+            try (SecuredNode first = new SecuredNode(cluster.settings(1))) {
                 CommandRun attempt;
                 do {
                     assertThat(first.run("eve", "cluster rebalance").status()).isNotZero();
@@ -198,13 +197,6 @@ class AclCommandTest {
                 assertThat(second.run("ada", SEND).err()).contains(DENIED);
             }
         }
-    }
-
-    private SecuredNode member(int id, int port) throws IOException {
-        return new SecuredNode(
-                "node.id=" + id,
-                "node.data=" + directory.resolve("node-" + id),
-                "cluster.nodes=1=127.0.0.1:%d,2=127.0.0.1:%d,3=127.0.0.1:%d".formatted(port, port + 3, port + 6));
     }
 
     private static void awaitSuccess(SecuredNode server, String command) {

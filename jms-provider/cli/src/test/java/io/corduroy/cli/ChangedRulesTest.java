@@ -5,19 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.corduroy.client.AdminConnection;
 import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.harness.Await;
+import io.corduroy.harness.ClusterBuilder;
+import io.corduroy.harness.InProcessNodes;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.server.Node;
 import io.corduroy.server.config.NodeConfig;
-import io.corduroy.transport.LocalPorts;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,56 +27,34 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("slow")
 class ChangedRulesTest {
     private static final String PROBLEM = "rules-not-applied";
-    private static final int PORTS = 3;
 
-    @TempDir
-    private Path directory;
+    private final Path directory;
+    private InProcessNodes<Node> nodes;
 
-    private final Map<Integer, Node> nodes = new TreeMap<>();
-    private final int firstPort = LocalPorts.reserve(3 * PORTS);
-    private int count = 1;
+    ChangedRulesTest(@TempDir Path directory) {
+        this.directory = directory;
+        nodes = nodes(1);
+    }
+
+    private InProcessNodes<Node> nodes(int count) {
+        return new ClusterBuilder(directory, count)
+                .set("node.partitions=2", "log.segment-size=8MiB")
+                .inProcess(TestNodes::start);
+    }
 
     /** Starts a node, or restarts it with other settings for all destinations. */
     private void start(int id, String settings) throws IOException {
-        stopNode(id);
-        NodeConfig config = NodeConfig.parse("test", "destinations.rules: [{match: 'orders*', " + settings + "}]")
-                .withAssignment("node.id=" + id)
-                .withAssignment("node.data=" + directory.resolve("node-" + id))
-                .withAssignment("node.partitions=2")
-                .withAssignment("log.segment-size=8MiB")
-                .withAssignment("listen.address=" + address(id, 0));
-        if (count > 1) {
-            config = config.withAssignment(IntStream.rangeClosed(1, count)
-                    .mapToObj(each -> each + "=" + address(each, 1))
-                    .collect(Collectors.joining(",", "cluster.nodes=", "")));
-        }
-        Node node = Node.start(config);
-        nodes.put(id, node);
-        node.listen();
-    }
-
-    private void stopNode(int id) {
-        Node running = nodes.remove(id);
-        if (running != null) {
-            running.close();
-        }
-    }
-
-    private String address(int id, int port) {
-        return "127.0.0.1:" + (firstPort + (id - 1) * PORTS + port);
-    }
-
-    private String url() {
-        return nodes.keySet().stream().map(id -> address(id, 0)).collect(Collectors.joining(",", "corduroy://", ""));
+        NodeConfig rules = NodeConfig.parse("test", "destinations.rules: [{match: 'orders*', " + settings + "}]");
+        nodes.start(id, own -> TestNodes.listening(Node.start(TestNodes.config(rules, own))));
     }
 
     @AfterEach
     void stop() {
-        nodes.values().forEach(Node::close);
+        nodes.close();
     }
 
     private CommandRun run(String line) {
-        return CommandRun.of((line + " --url " + url()).split(" ", -1));
+        return CommandRun.of((line + " --url " + nodes.url()).split(" ", -1));
     }
 
     private String must(String line) {
@@ -88,7 +64,8 @@ class ChangedRulesTest {
     }
 
     private Map<String, String> queue(String name) throws JMSException {
-        try (AdminConnection connection = (AdminConnection) new CorduroyConnectionFactory(url()).createConnection()) {
+        try (AdminConnection connection =
+                (AdminConnection) new CorduroyConnectionFactory(nodes.url()).createConnection()) {
             return connection
                     .administer(AdminVerb.QUEUE_STAT, Map.of("name", name))
                     .get(0);
@@ -105,14 +82,15 @@ class ChangedRulesTest {
         must("queue create orders.wide --partitions 2");
         must("queue create orders.pinned --max-deliveries 4");
         long expiredMs;
-        try (JMSContext context = new CorduroyConnectionFactory(url()).createContext(JMSContext.SESSION_TRANSACTED)) {
+        try (JMSContext context =
+                new CorduroyConnectionFactory(nodes.url()).createContext(JMSContext.SESSION_TRANSACTED)) {
             for (String queue : List.of("orders", "orders.wide")) {
                 context.createProducer().setTimeToLive(3_000).send(context.createQueue(queue), queue);
             }
             context.commit();
             expiredMs = System.currentTimeMillis() + 3_000;
         }
-        stopNode(1);
+        nodes.stop(1);
         Await.until("the messages have expired", () -> System.currentTimeMillis() > expiredMs);
 
         start(1, "max-deliveries: 5, expiry-queue: expired");
@@ -153,7 +131,8 @@ class ChangedRulesTest {
 
     @Test
     void aClusterAppliesRulesOnceAllNodesHaveThem() throws Exception {
-        count = 3;
+        int count = 3;
+        nodes = nodes(count);
         for (int id = 1; id <= count; id++) {
             start(id, "max-deliveries: 3");
         }

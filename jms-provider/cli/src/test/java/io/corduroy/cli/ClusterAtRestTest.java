@@ -5,11 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.harness.Await;
+import io.corduroy.harness.ClusterBuilder;
+import io.corduroy.harness.InProcessNodes;
 import io.corduroy.server.Node;
 import io.corduroy.server.config.ConfigException;
-import io.corduroy.server.config.NodeConfig;
-import io.corduroy.server.config.Settings;
-import io.corduroy.transport.LocalPorts;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSRuntimeException;
 import java.io.IOException;
@@ -17,12 +16,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -36,75 +32,44 @@ class ClusterAtRestTest {
     private static final int COUNT = 3;
     private static final long TIMEOUT_MS = 60_000;
 
-    @TempDir
-    private Path directory;
+    private final Path directory;
+    private final ClusterBuilder cluster;
+    private final InProcessNodes<Node> nodes;
 
-    private final Map<Integer, Node> running = new TreeMap<>();
-    private final List<Integer> clientPorts = new ArrayList<>();
-    private final List<String> addresses = new ArrayList<>();
-
-    ClusterAtRestTest() {
-        for (int node = 1; node <= COUNT; node++) {
-            clientPorts.add(LocalPorts.reserve());
-            addresses.add(node + "=127.0.0.1:" + LocalPorts.reserve(2));
-        }
+    ClusterAtRestTest(@TempDir Path directory) {
+        this.directory = directory;
+        cluster = new ClusterBuilder(directory, COUNT).set("node.partitions=2", "log.segment-size=8MiB");
+        nodes = cluster.inProcess(TestNodes::start);
     }
 
     @AfterEach
     void stopAll() {
-        List.copyOf(running.keySet()).forEach(this::stop);
+        nodes.close();
     }
 
-    private Path data(int node) {
-        return directory.resolve("node-" + node);
-    }
-
-    private NodeConfig standalone(int node) {
-        return NodeConfig.defaults()
-                .with(Settings.NODE_DATA, Optional.of(data(node)))
-                .with(Settings.NODE_ID, node)
-                .with(Settings.NODE_PARTITIONS, 2)
-                .with(Settings.LOG_SEGMENT_SIZE, 8L << 20)
-                .with("listen.address", "127.0.0.1:" + clientPorts.get(node - 1), "test");
-    }
-
-    private NodeConfig amongOthers(int node) {
-        return standalone(node).with("cluster.nodes", String.join(",", addresses), "test");
-    }
-
-    private Node start(NodeConfig config) throws IOException {
-        Node node = Node.start(config);
-        running.put(config.get(Settings.NODE_ID), node);
-        node.listen();
-        return node;
+    private Node startStandalone(int node, String... settings) throws IOException {
+        return nodes.start(
+                node,
+                own -> TestNodes.start(Stream.of(own)
+                        .filter(each -> !each.startsWith("cluster.nodes="))
+                        .toArray(String[]::new)),
+                settings);
     }
 
     /** Waits until each partition has had a leader. The first election needs all replicas, so none may stop before. */
     private void startAll() throws IOException {
-        for (int node = 1; node <= COUNT; node++) {
-            start(amongOthers(node));
-        }
+        nodes.startAll();
         Await.until("every partition has had a leader", TIMEOUT_MS, () -> {
             String partitions = ask("cluster", "partitions", "--output", "json").out();
             return partitions.contains("\"epoch\": 1") && !partitions.contains("\"epoch\": 0");
         });
     }
 
-    private void stop(int node) {
-        Node stopped = running.remove(node);
-        if (stopped != null) {
-            stopped.close();
-        }
-    }
-
     /** Runs a command against the running nodes. */
     private CommandRun ask(String... words) {
         List<String> command = new ArrayList<>(List.of(words));
         command.add("--url");
-        command.add("corduroy://"
-                + running.keySet().stream()
-                        .map(node -> "127.0.0.1:" + clientPorts.get(node - 1))
-                        .collect(Collectors.joining(",")));
+        command.add(nodes.url());
         return CommandRun.of(command.toArray(String[]::new));
     }
 
@@ -141,28 +106,28 @@ class ClusterAtRestTest {
 
     @Test
     void aStandaloneServerBecomesOneOfThree() throws Exception {
-        start(standalone(1));
+        startStandalone(1);
         send("left", 20);
         send("right", 20);
-        stop(1);
-        String data = data(1).toString();
+        nodes.stop(1);
+        String data = cluster.data(1).toString();
 
-        assertThatThrownBy(() -> Node.start(amongOthers(1)))
+        assertThatThrownBy(() -> nodes.start(1))
                 .isInstanceOf(ConfigException.class)
                 .hasMessageContaining("cluster found --data " + data);
         assertThat(run("cluster", "recover", "--data", data).err()).contains("written by a standalone node");
         assertThat(run("cluster", "found", "--data", data).status()).isZero();
         assertThat(run("cluster", "found", "--data", data).err()).contains("already belongs to a cluster node");
-        assertThatThrownBy(() -> Node.start(standalone(1)))
+        assertThatThrownBy(() -> startStandalone(1))
                 .isInstanceOf(ConfigException.class)
                 .hasMessageContaining("cluster.nodes");
 
-        start(amongOthers(1));
+        nodes.start(1);
         send("left", 10); // before the other nodes start
-        start(amongOthers(2));
-        start(amongOthers(3));
+        nodes.start(2);
+        nodes.start(3);
         join(2);
-        stop(1);
+        nodes.stop(1);
         consume("left", 30);
         consume("right", 20);
     }
@@ -171,26 +136,26 @@ class ClusterAtRestTest {
     void aClusterGoesOnWithTheLastDiskAndKnowsTheOthersNoMore() throws Exception {
         startAll();
         send("kept", 20);
-        stop(1);
+        nodes.stop(1);
         send("lost", 5); // which a majority has, and node 1 does not
-        stop(2);
-        stop(3);
-        String data = data(1).toString();
-        String identity = Files.readString(data(1).resolve("node"));
+        nodes.stop(2);
+        nodes.stop(3);
+        String data = cluster.data(1).toString();
+        String identity = Files.readString(cluster.data(1).resolve("node"));
 
         CommandRun looked = run("cluster", "recover", "--data", data);
         assertThat(looked.status()).as(looked.err()).isZero();
         assertThat(looked.out()).contains("1 2 3");
         assertThat(looked.err()).contains("2 of 3 nodes formed a quorum", "Nothing was changed");
-        assertThat(Files.readString(data(1).resolve("node"))).isEqualTo(identity);
+        assertThat(Files.readString(cluster.data(1).resolve("node"))).isEqualTo(identity);
         CommandRun done = run("cluster", "recover", "--data", data, "--yes");
         assertThat(done.status()).as(done.err()).isZero();
 
-        start(amongOthers(1));
+        nodes.start(1);
         consume("kept", 10);
         assertThat(ask("queue", "list").out()).contains("kept").doesNotContain("lost");
-        Node second = start(amongOthers(2)); // with its old disk, and so is the third: a majority of what was
-        Node third = start(amongOthers(3));
+        Node second = nodes.start(2); // with its old disk, and so is the third: a majority of what was
+        Node third = nodes.start(3);
         for (Node old : List.of(second, third)) {
             assertThat(old.whenAllPartitionsFailed().get(30, TimeUnit.SECONDS))
                     .hasMessageContaining("recovered without this node");
@@ -198,15 +163,15 @@ class ClusterAtRestTest {
 
         List<Node> newcomers = new ArrayList<>();
         for (int node = 2; node <= COUNT; node++) {
-            stop(node);
-            Directories.delete(data(node));
-            newcomers.add(start(amongOthers(node)));
+            nodes.stop(node);
+            Directories.delete(cluster.data(node));
+            newcomers.add(nodes.start(node));
         }
         join(3);
         assertThat(newcomers)
                 .as("what they have learnt of the cluster does not tell them that they were left behind")
                 .noneMatch(newcomer -> newcomer.whenAllPartitionsFailed().isDone());
-        stop(1);
+        nodes.stop(1);
         consume("kept", 10);
     }
 
@@ -214,12 +179,12 @@ class ClusterAtRestTest {
     void takesOfEachPartitionTheBestCopyThatIsLeft() throws Exception {
         startAll();
         send("everywhere", 10);
-        stop(1);
+        nodes.stop(1);
         send("elsewhere", 5);
-        stop(2);
-        stop(3);
-        String data = data(1).toString();
-        String other = data(2).toString();
+        nodes.stop(2);
+        nodes.stop(3);
+        String data = cluster.data(1).toString();
+        String other = cluster.data(2).toString();
 
         assertThat(run("cluster", "recover", "--data", data).err()).contains("may have newer data: 2 3.");
         CommandRun looked = run("cluster", "recover", "--data", data, "--also", other, "--output", "json");
@@ -229,10 +194,10 @@ class ClusterAtRestTest {
         CommandRun done = run("cluster", "recover", "--data", data, "--also", other, "--yes");
         assertThat(done.status()).as(done.err()).isZero();
 
-        start(amongOthers(1));
+        nodes.start(1);
         consume("everywhere", 10);
         consume("elsewhere", 5);
-        stop(1);
+        nodes.stop(1);
         assertThat(run("cluster", "recover", "--data", other).status())
                 .as("what was taken from it is still there")
                 .isZero();
@@ -240,27 +205,25 @@ class ClusterAtRestTest {
 
     @Test
     void theLastNodeOfAClusterCanBeStandaloneAgain() throws Exception {
-        start(standalone(1));
+        startStandalone(1);
         send("kept", 5);
-        stop(1);
-        String data = data(1).toString();
+        nodes.stop(1);
+        String data = cluster.data(1).toString();
         assertThat(run("cluster", "found", "--data", data).status()).isZero();
-        start(amongOthers(1));
+        nodes.start(1);
         send("kept", 5);
-        stop(1);
+        nodes.stop(1);
 
         CommandRun done = run("cluster", "recover", "--data", data, "--alone", "--yes");
 
         assertThat(done.status()).as(done.err()).isZero();
-        start(standalone(1));
+        startStandalone(1);
         consume("kept", 10);
     }
 
     /** A connection that has sent to a queue, and reconnects to node 1 for as long as it takes. */
     private JMSContext senderTo(String queue) {
-        JMSContext context = new CorduroyConnectionFactory(
-                        "corduroy://127.0.0.1:" + clientPorts.get(0) + "?reconnectTimeoutMs=-1")
-                .createContext();
+        JMSContext context = new CorduroyConnectionFactory(cluster.url(1) + "?reconnectTimeoutMs=-1").createContext();
         context.createProducer().send(context.createQueue(queue), "hello");
         return context;
     }
@@ -272,40 +235,40 @@ class ClusterAtRestTest {
 
     @Test
     void aClusterFoundedOnABackupRefusesEarlierConnections() throws Exception {
-        start(standalone(1));
+        startStandalone(1);
         try (JMSContext old = senderTo("kept")) {
             succeed("backup monday");
-            stop(1);
-            Path backup = data(1).resolve("backups/monday");
+            nodes.stop(1);
+            Path backup = cluster.data(1).resolve("backups/monday");
             assertThat(run("cluster", "found", "--data", backup.toString()).status())
                     .isZero();
-            start(amongOthers(1).with(Settings.NODE_DATA, Optional.of(backup)));
-            start(amongOthers(2));
-            start(amongOthers(3));
+            nodes.start(1, "node.data=" + backup);
+            nodes.start(2);
+            nodes.start(3);
             join(2);
 
             assertRefused(old, "kept");
         }
-        stop(1);
+        nodes.stop(1);
         consume("kept", 1);
     }
 
     @Test
     void foundingAClusterKeepsConnectionsButRecoveryRefusesThemAlsoWhereNoReplicaIsLeft() throws Exception {
-        String data = data(1).toString();
-        start(standalone(1));
+        String data = cluster.data(1).toString();
+        startStandalone(1);
         succeed("queue create gone --layout 2");
         try (JMSContext old = senderTo("gone")) {
-            stop(1);
+            nodes.stop(1);
             assertThat(run("cluster", "found", "--data", data).status()).isZero();
-            start(amongOthers(1));
+            nodes.start(1);
             old.createProducer().send(old.createQueue("gone"), "hello");
-            stop(1);
+            nodes.stop(1);
             assertThat(run("server", "mark-restored", "--data", data).err()).contains("cluster recover");
-            Directories.delete(data(1).resolve("partition-2"));
+            Directories.delete(cluster.data(1).resolve("partition-2"));
             assertThat(run("cluster", "recover", "--data", data, "--yes").status())
                     .isZero();
-            start(amongOthers(1));
+            nodes.start(1);
 
             assertRefused(old, "gone");
         }
@@ -315,18 +278,18 @@ class ClusterAtRestTest {
 
     @Test
     void aMarkedCopyRefusesEarlierConnectionsOnce() throws Exception {
-        start(standalone(1));
+        startStandalone(1);
         try (JMSContext old = senderTo("kept")) {
-            stop(1);
-            assertThat(run("server", "mark-restored", "--data", data(1).toString())
+            nodes.stop(1);
+            assertThat(run("server", "mark-restored", "--data", cluster.data(1).toString())
                             .status())
                     .isZero();
-            start(standalone(1));
+            startStandalone(1);
             assertRefused(old, "kept");
         }
         try (JMSContext later = senderTo("kept")) {
-            stop(1);
-            start(standalone(1));
+            nodes.stop(1);
+            startStandalone(1);
             later.createProducer().send(later.createQueue("kept"), "hello");
         }
         consume("kept", 3);
@@ -335,20 +298,20 @@ class ClusterAtRestTest {
     @Test
     @EnabledOnOs(OS.LINUX)
     void aPowerLossWithoutFsyncCountsAsARestore() throws Exception {
-        NodeConfig config = standalone(1).withAssignment("log.durability=os");
-        Path mark = data(1).resolve("counts-on-power");
-        start(config);
+        cluster.set("log.durability=os");
+        Path mark = cluster.data(1).resolve("counts-on-power");
+        startStandalone(1);
         try (JMSContext old = senderTo("kept")) {
             String thisBoot = Files.readString(mark);
-            stop(1);
+            nodes.stop(1);
             assertThat(mark).doesNotExist();
             Files.writeString(mark, thisBoot); // as when only the process dies
-            start(config);
+            startStandalone(1);
             old.createProducer().send(old.createQueue("kept"), "hello");
 
-            stop(1);
+            nodes.stop(1);
             Files.writeString(mark, "an earlier boot");
-            start(config);
+            startStandalone(1);
 
             assertRefused(old, "kept");
         }
@@ -356,20 +319,20 @@ class ClusterAtRestTest {
 
     @Test
     void aConnectionSendsNothingToAnotherInstallationAndReturnsToItsOwn() throws Exception {
-        start(standalone(1));
-        String url = "corduroy://127.0.0.1:" + clientPorts.get(0) + "?reconnectTimeoutMs=";
+        startStandalone(1);
+        String url = cluster.url(1) + "?reconnectTimeoutMs=";
         try (JMSContext patient = new CorduroyConnectionFactory(url + "-1").createContext();
                 JMSContext hasty = new CorduroyConnectionFactory(url + "3000").createContext()) {
             patient.createProducer().send(patient.createQueue("orders"), "first");
             hasty.createProducer().send(hasty.createQueue("other"), "first");
-            stop(1);
-            start(standalone(2).with("listen.address", "127.0.0.1:" + clientPorts.get(0), "test"));
+            nodes.stop(1);
+            startStandalone(2, "listen.address=127.0.0.1:" + cluster.place(1).clientPort());
 
             assertThatThrownBy(() -> hasty.createProducer().send(hasty.createQueue("orders"), "astray"))
                     .isInstanceOf(JMSRuntimeException.class);
             assertNoOrders(new CorduroyConnectionFactory(url + "-1"));
-            stop(2);
-            start(standalone(1));
+            nodes.stop(2);
+            startStandalone(1);
 
             assertThat(patient.createConsumer(patient.createQueue("orders")).receiveBody(String.class, 60_000))
                     .isEqualTo("first");
@@ -393,34 +356,37 @@ class ClusterAtRestTest {
     @Test
     @Tag("full")
     void addedPartitionsSurviveFoundingBackupAndRecovery() throws Exception {
-        start(standalone(1));
+        startStandalone(1);
         succeed("cluster grow 3 --yes", "queue create third --layout 3");
         send("third", 5);
-        stop(1);
-        assertThat(run("cluster", "found", "--data", data(1).toString()).status())
+        nodes.stop(1);
+        assertThat(run("cluster", "found", "--data", cluster.data(1).toString()).status())
                 .isZero();
-        for (int node = 1; node <= COUNT; node++) {
-            start(amongOthers(node));
-        }
+        nodes.startAll();
         join(2);
         join(3);
-        stop(3); // it misses the second growth
+        nodes.stop(3); // it misses the second growth
         succeed("cluster replication-factor 2 --force", "cluster grow 4 --yes", "queue create fourth --layout 4");
         send("fourth", 5);
-        CommandRun backup = run("backup", "grown", "--url", "corduroy://127.0.0.1:" + clientPorts.get(0));
+        CommandRun backup = run("backup", "grown", "--url", cluster.url(1));
         assertThat(backup.status()).as(backup.err()).isZero();
         stopAll();
 
-        int writer = Files.exists(data(1).resolve("backups/grown")) ? 1 : 2;
-        start(standalone(writer)
-                .with(Settings.NODE_DATA, Optional.of(data(writer).resolve("backups/grown"))));
+        int writer = Files.exists(cluster.data(1).resolve("backups/grown")) ? 1 : 2;
+        startStandalone(writer, "node.data=" + cluster.data(writer).resolve("backups/grown"));
         consume("fourth", 5);
         stopAll();
 
-        CommandRun recovered =
-                run("cluster", "recover", "--data", data(3).toString(), "--also", data(2).toString(), "--yes");
+        CommandRun recovered = run(
+                "cluster",
+                "recover",
+                "--data",
+                cluster.data(3).toString(),
+                "--also",
+                cluster.data(2).toString(),
+                "--yes");
         assertThat(recovered.status()).as(recovered.err()).isZero();
-        start(amongOthers(3));
+        nodes.start(3);
         consume("third", 5);
         consume("fourth", 5);
     }

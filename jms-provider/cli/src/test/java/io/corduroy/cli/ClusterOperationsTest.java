@@ -7,7 +7,9 @@ import com.fasterxml.jackson.core.JsonParser;
 import io.corduroy.client.AdminConnection;
 import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.harness.Await;
+import io.corduroy.harness.ClusterBuilder;
 import io.corduroy.harness.ProcessWatch;
+import io.corduroy.harness.Servers;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.transport.LocalPorts;
 import jakarta.jms.Connection;
@@ -21,9 +23,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -35,44 +34,31 @@ import org.junit.jupiter.api.io.TempDir;
 class ClusterOperationsTest extends OperationsContract {
     private static final Path MONITORING =
             Path.of("../distribution/src/main/dist/monitoring").toAbsolutePath();
-    /** Two peer ports and a metrics port per node, and one for Prometheus. */
-    private static final int FIRST_PORT = LocalPorts.reserve(12);
-
-    private static final Map<Integer, ServerProcess> SERVERS = new TreeMap<>();
-    private static final Map<Integer, String> URLS = new TreeMap<>();
+    /** A metrics port per node, and one for Prometheus. */
+    private static final int FIRST_PORT = LocalPorts.reserve(4);
 
     @TempDir
     private static Path directory;
 
+    private static Servers servers;
+
     @BeforeAll
     static void startAll() throws Exception {
-        start(1, 2, 3);
+        servers = new ClusterBuilder(directory, 3)
+                .set("node.partitions=3", "log.segment-size=8MiB")
+                .setEach(node -> List.of("metrics.http-port=" + (FIRST_PORT + node)))
+                .processes();
+        startMissing();
     }
 
     @AfterAll
     static void stopAll() {
-        SERVERS.values().forEach(ServerProcess::kill);
+        servers.close();
     }
 
-    private static void start(int... nodes) throws Exception {
-        String peers = "cluster.nodes=1=" + address(0) + ",2=" + address(2) + ",3=" + address(4);
-        for (int node : nodes) {
-            Stream<String> settings = Stream.of(
-                    "node.id=" + node,
-                    "node.partitions=3",
-                    "log.segment-size=8MiB",
-                    peers,
-                    "metrics.http-port=" + (FIRST_PORT + 5 + node));
-            SERVERS.put(
-                    node,
-                    new ServerProcess(
-                            directory.resolve("node-" + node),
-                            settings.flatMap(each -> Stream.of("--set", each)).toArray(String[]::new)));
-        }
-        for (int node : nodes) {
-            URLS.put(node, Objects.requireNonNull(SERVERS.get(node)).awaitReady());
-        }
-        for (String url : URLS.values()) {
+    private static void startMissing() throws Exception {
+        servers.startTogether();
+        for (String url : servers.urls()) {
             Await.until(
                     "the cluster is healthy",
                     () -> CommandRun.of("cluster", "status", "--check", "--url", url)
@@ -80,7 +66,7 @@ class ClusterOperationsTest extends OperationsContract {
                             == 0);
         }
         try (Connection connection =
-                new CorduroyConnectionFactory(List.copyOf(URLS.values()).get(0)).createConnection()) {
+                new CorduroyConnectionFactory(servers.urls().get(0)).createConnection()) {
             Await.until("the preferred replicas lead, so that no handover interrupts a command", () -> {
                 List<Map<String, String>> partitions =
                         ((AdminConnection) connection).administer(AdminVerb.CLUSTER_PARTITIONS, Map.of());
@@ -96,7 +82,7 @@ class ClusterOperationsTest extends OperationsContract {
 
     @Override
     List<String> urls() {
-        return List.copyOf(URLS.values());
+        return servers.urls();
     }
 
     @Test
@@ -115,9 +101,9 @@ class ClusterOperationsTest extends OperationsContract {
                     .isNotEmpty()
                     .allSatisfy(each -> assertThat(query(each)).contains("success"));
 
-            Objects.requireNonNull(SERVERS.get(3)).kill();
+            servers.kill(3);
             try {
-                awaitResult("ALERTS{alertname='CorduroyNodeDown',alertstate='firing',instance='" + address(8) + "'}");
+                awaitResult("ALERTS{alertname='CorduroyNodeDown',alertstate='firing',instance='" + address(3) + "'}");
                 awaitResult("ALERTS{alertname='CorduroyPartitionsUnderReplicated',alertstate='firing'}");
                 awaitResult(
                         "ALERTS{alertname='CorduroyNodeProblem',node_id='3',kind='node-unreachable',severity='warning'}");
@@ -127,7 +113,7 @@ class ClusterOperationsTest extends OperationsContract {
                         .hasSize(3);
                 assertThat(run("connection", "list")).contains("connected");
             } finally {
-                start(3);
+                startMissing();
             }
         } finally {
             watch.expectExit();
@@ -136,7 +122,7 @@ class ClusterOperationsTest extends OperationsContract {
     }
 
     private static Process startPrometheus() throws IOException {
-        String targets = String.join("\", \"", address(6), address(7), address(8));
+        String targets = String.join("\", \"", address(1), address(2), address(3));
         String shipped = Files.readString(MONITORING.resolve("prometheus.yml"));
         assertThat(shipped).contains("[\"127.0.0.1:9780\"]");
         Path config = Files.writeString(
@@ -147,7 +133,7 @@ class ClusterOperationsTest extends OperationsContract {
                         "prometheus",
                         "--config.file=" + config,
                         "--storage.tsdb.path=" + directory.resolve("tsdb"),
-                        "--web.listen-address=" + address(9),
+                        "--web.listen-address=" + address(0),
                         "--log.level=warn")
                 .redirectError(directory.resolve("prometheus.log").toFile())
                 .start();
@@ -167,7 +153,7 @@ class ClusterOperationsTest extends OperationsContract {
     }
 
     private static String query(String expression) {
-        URI uri = URI.create("http://" + address(9) + "/api/v1/query?query="
+        URI uri = URI.create("http://" + address(0) + "/api/v1/query?query="
                 + URLEncoder.encode(expression, StandardCharsets.UTF_8));
         try (InputStream in = uri.toURL().openStream()) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);

@@ -3,13 +3,15 @@ package io.corduroy.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.harness.Await;
+import io.corduroy.harness.ClusterBuilder;
+import io.corduroy.harness.ClusterBuilder.Place;
 import io.corduroy.harness.Delay;
+import io.corduroy.harness.InProcessNodes;
 import io.corduroy.server.Node;
 import io.corduroy.server.cluster.ClusterHealth;
 import io.corduroy.server.cluster.ClusterHealth.ReplicaHealth;
 import io.corduroy.server.cluster.ClusterHealth.ReplicaState;
 import io.corduroy.server.config.NodeConfig;
-import io.corduroy.transport.LocalPorts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.RandomAccessFile;
@@ -18,13 +20,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -35,21 +33,22 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class ClusterRepairTest {
     private static final List<Integer> NODES = List.of(1, 2, 3);
-    /** Three for each node, and three for a duplicate. */
-    private static final int PORTS = 12;
 
-    @TempDir
-    private Path directory;
-
-    private final int firstPort = LocalPorts.reserve(PORTS);
-    private final Map<Integer, Node> running = new TreeMap<>();
-    private final List<String> settings =
-            new ArrayList<>(List.of("node.partitions=1", "log.segment-size=8MiB", "cluster.scrub-interval=100ms"));
+    private final Path directory;
+    private final ClusterBuilder cluster;
+    private final InProcessNodes<Node> nodes;
     private final List<String> sent = new ArrayList<>();
+
+    ClusterRepairTest(@TempDir Path directory) {
+        this.directory = directory;
+        cluster = new ClusterBuilder(directory, NODES.size())
+                .set("node.partitions=1", "log.segment-size=8MiB", "cluster.scrub-interval=100ms");
+        nodes = cluster.inProcess(TestNodes::start);
+    }
 
     @AfterEach
     void stopAll() {
-        NODES.forEach(this::stop);
+        nodes.close();
     }
 
     @Test
@@ -64,7 +63,7 @@ class ClusterRepairTest {
             await(() -> offsetOf(node, sent.get(node - 1)) >= 0);
         }
         awaitHealthy();
-        stop(leader());
+        nodes.stop(leader());
         await(() -> check().err().contains("offline partitions: [], under-replicated partitions: [0, 1]"));
         assertThat(check().status()).isEqualTo(ExitCode.FAILED);
         assertAllAreDelivered();
@@ -73,7 +72,7 @@ class ClusterRepairTest {
     @Test
     @Tag("full")
     void aLeaderThatReadsDamageRepairsItWithoutTheScrub() throws Exception {
-        settings.add("cluster.scrub-rate=0");
+        cluster.set("cluster.scrub-rate=0");
         startAndSend();
 
         // A leader reads nothing from disk if it has cached the batch since its start, or has just handed over.
@@ -111,17 +110,17 @@ class ClusterRepairTest {
         startAndSend();
         stopAll();
         Files.write(file(1, 1, "promise"), new byte[28]);
-        start(1);
-        start(2);
+        nodes.start(1);
+        nodes.start(2);
 
         await(() -> state(2, 1).equals(Optional.of(ReplicaState.REPAIRING)));
         await(() -> check().err().contains("offline partitions: [1]"));
         Delay.forMs(5_000); // long enough for a premature rebuild to begin
         assertThat(offsetOf(1, sent.get(0))).as("the log stays in place").isPositive();
 
-        start(3);
+        nodes.start(3);
         awaitRebuilt(1, 1);
-        stop(2);
+        nodes.stop(2);
         assertAllAreDelivered();
     }
 
@@ -134,12 +133,12 @@ class ClusterRepairTest {
         Files.delete(file(victim, 1, ".log"));
         await(() -> !files(victim, 1, ".log").isEmpty());
         awaitRebuilt(victim, 1);
-        stop(victim);
+        nodes.stop(victim);
         Files.delete(file(victim, 0, ".log"));
-        start(victim);
+        nodes.start(victim);
         awaitRebuilt(victim, 0);
 
-        stop(victim % 3 + 1);
+        nodes.stop(victim % 3 + 1);
         assertAllAreDelivered();
     }
 
@@ -148,7 +147,10 @@ class ClusterRepairTest {
     void aSecondProcessWithTheSameNodeIdStops() throws Exception {
         startAndSend();
 
-        try (Node duplicate = Node.start(config(3, 4))) {
+        Place elsewhere = Place.onLoopback(List.of(), directory.resolve("duplicate"));
+        String[] settings = new ClusterBuilder(NODES.size(), node -> node == 3 ? elsewhere : cluster.place(node))
+                .settings(3, "node.partitions=1", "log.segment-size=8MiB");
+        try (Node duplicate = Node.start(TestNodes.config(NodeConfig.defaults(), settings))) {
             assertThat(duplicate.whenAllPartitionsFailed().get(60, TimeUnit.SECONDS))
                     .hasMessageContaining("another process is running with node.id 3");
         }
@@ -159,40 +161,8 @@ class ClusterRepairTest {
 
     // Nodes
 
-    private String address(int slot, int offset) {
-        return "127.0.0.1:" + (firstPort + 3 * (slot - 1) + offset);
-    }
-
-    /** The slot chooses the directory and the ports. */
-    private NodeConfig config(int node, int slot) {
-        NodeConfig config = NodeConfig.defaults()
-                .withAssignment("node.id=" + node)
-                .withAssignment("node.data=" + directory.resolve("node-" + slot))
-                .withAssignment("listen.address=" + address(slot, 0))
-                .withAssignment("cluster.nodes="
-                        + NODES.stream()
-                                .map(each -> each + "=" + address(each == node ? slot : each, 1))
-                                .collect(Collectors.joining(",")));
-        for (String setting : settings) {
-            config = config.withAssignment(setting);
-        }
-        return config;
-    }
-
-    private void start(int number) throws IOException {
-        Node node = Node.start(config(number, number));
-        running.put(number, node);
-        node.listen();
-    }
-
-    private void stop(int node) {
-        Optional.ofNullable(running.remove(node)).ifPresent(Node::close);
-    }
-
     private void startAll() throws Exception {
-        for (int node : NODES) {
-            start(node);
-        }
+        nodes.startAll();
         awaitHealthy();
     }
 
@@ -210,9 +180,7 @@ class ClusterRepairTest {
     }
 
     private CommandRun ask(String... words) {
-        String url = running.keySet().stream()
-                .map(node -> address(node, 0))
-                .collect(Collectors.joining(",", "corduroy://", ""));
+        String url = nodes.url();
         return CommandRun.of(
                 Stream.concat(Stream.of(words), Stream.of("--url", url)).toArray(String[]::new));
     }
@@ -227,7 +195,7 @@ class ClusterRepairTest {
     }
 
     private ClusterHealth health(int node) {
-        return Objects.requireNonNull(running.get(node)).clusterHealth().orElseThrow();
+        return nodes.node(node).clusterHealth().orElseThrow();
     }
 
     private Optional<ReplicaState> state(int observer, int node) {
@@ -251,14 +219,17 @@ class ClusterRepairTest {
 
     private void await(Callable<Boolean> condition) throws Exception {
         assertThat(Await.atMost(60_000, condition::call))
-                .as(() -> running.keySet().stream().map(this::health).toList().toString())
+                .as(() -> nodes.running().stream()
+                        .map(Node::clusterHealth)
+                        .toList()
+                        .toString())
                 .isTrue();
     }
 
     // Files
 
     private List<Path> files(int node, int partition, String suffix) throws IOException {
-        try (Stream<Path> all = Files.list(directory.resolve("node-" + node).resolve("partition-" + partition))) {
+        try (Stream<Path> all = Files.list(cluster.data(node).resolve("partition-" + partition))) {
             return all.filter(file -> file.toString().endsWith(suffix)).sorted().toList();
         }
     }

@@ -25,7 +25,7 @@ class CommandsWithoutQuorumTest {
             assertAlone(nodes);
 
             nodes.stop(3);
-            nodes.start(3, nodes.data(3));
+            nodes.start(3);
             assertAlone(nodes);
         }
     }
@@ -55,7 +55,7 @@ class CommandsWithoutQuorumTest {
     @Test
     void leaveEndsThroughTheLeavingNodeAndLaterCommandsPreferTheOthers(@TempDir Path directory) throws IOException {
         try (UserNodes nodes = new UserNodes(directory, 3)) {
-            String first = "--url=corduroy://" + nodes.address(1, "listen") + "?user=admin&password=admin";
+            String first = "--url=" + nodes.layout.url(1) + "?user=admin&password=admin";
 
             assertThat(CommandRun.of("cluster", "leave", "1", "--force", first).status())
                     .isZero();

@@ -70,12 +70,9 @@ final class SecuredNode implements AutoCloseable {
     }
 
     SecuredNode(NodeConfig base, String... settings) throws IOException {
-        NodeConfig config = base.withAssignment("listen.address=127.0.0.1:0")
-                .withAssignment("node.partitions=3")
-                .withAssignment("log.segment-size=8MiB");
-        for (String setting : settings) {
-            config = config.withAssignment(setting);
-        }
+        NodeConfig usual =
+                TestNodes.config(base, "listen.address=127.0.0.1:0", "node.partitions=3", "log.segment-size=8MiB");
+        NodeConfig config = TestNodes.config(usual, settings);
         node = Node.start(config, new TestUsers(Authenticators.of(config)));
         url = node.listen();
     }

@@ -63,19 +63,19 @@ class StoredUsersTest {
         List<Sender> senders = new ArrayList<>();
         for (ConnectionFactory factory : List.of(
                 new CorduroyConnectionFactory(nodes.url()),
-                new ActiveMQConnectionFactory("tcp://" + nodes.address(id, "openwire")),
+                new ActiveMQConnectionFactory("tcp://" + nodes.layout.address("openwire", id)),
                 new ActiveMQJMSConnectionFactory(
-                        "tcp://" + nodes.address(id, "artemis") + "?useTopologyForLoadBalancing=false"),
-                new JmsConnectionFactory("amqp://" + nodes.address(id, "amqp")))) {
+                        "tcp://" + nodes.layout.address("artemis", id) + "?useTopologyForLoadBalancing=false"),
+                new JmsConnectionFactory("amqp://" + nodes.layout.address("amqp", id)))) {
             senders.add(senderOf(nodes.own(factory.createConnection(user, password))));
         }
-        StompClient stomp = nodes.own(new StompClient(nodes.port(id, "stomp")))
+        StompClient stomp = nodes.own(new StompClient(nodes.layout.port("stomp", id)))
                 .connect("1.2", "login:" + user, "passcode:" + password);
         senders.add(() -> stomp.send("/queue/orders", "order"));
         KafkaProducer<String, String> kafka = new KafkaProducer<>(
                 Map.of(
                         "bootstrap.servers",
-                        nodes.address(id, "kafka"),
+                        nodes.layout.address("kafka", id),
                         "security.protocol",
                         "SASL_PLAINTEXT",
                         "sasl.mechanism",
@@ -167,7 +167,7 @@ class StoredUsersTest {
 
             Users.read(nodes.file).with("shop", UserNodes.cheapHash("second")).write(nodes.file);
             nodes.stop(1);
-            nodes.start(1, nodes.data(1));
+            nodes.start(1);
 
             sender.send();
             assertThat(nodes.hashCount()).isZero();
@@ -245,7 +245,7 @@ class StoredUsersTest {
             nodes.must("user add shop --password hush-hush");
             nodes.must("backup monday");
             nodes.stop(1);
-            nodes.start(1, nodes.data(1).resolve("backups/monday"));
+            nodes.start(1, "node.data=" + nodes.layout.data(1).resolve("backups/monday"));
 
             senderOf(nodes.connect("shop", "hush-hush")).send();
             assertThat(log.list)

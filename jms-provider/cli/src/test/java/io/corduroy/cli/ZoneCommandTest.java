@@ -3,18 +3,12 @@ package io.corduroy.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.harness.Await;
+import io.corduroy.harness.ClusterBuilder;
+import io.corduroy.harness.InProcessNodes;
 import io.corduroy.server.Node;
-import io.corduroy.server.config.NodeConfig;
-import io.corduroy.transport.LocalPorts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
-import java.util.function.IntFunction;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,29 +18,29 @@ import org.junit.jupiter.api.io.TempDir;
 class ZoneCommandTest {
     private static final List<String> ZONES = List.of("1", "1", "2", "3");
 
-    @TempDir
-    private Path directory;
+    private final InProcessNodes<Node> nodes;
 
-    private final int firstPort = LocalPorts.reserve(3 * ZONES.size());
-    private final Map<Integer, Node> running = new TreeMap<>();
+    ZoneCommandTest(@TempDir Path directory) {
+        nodes = new ClusterBuilder(directory, ZONES.size())
+                .set("log.segment-size=8MiB")
+                .inProcess(TestNodes::start);
+    }
 
     @AfterEach
     void stopAll() {
-        running.values().forEach(Node::close);
+        nodes.close();
     }
 
     @Test
     @Tag("full")
     void aClusterGetsItsZonesByARollingRestartAndARebalance() throws IOException {
-        for (int node = 1; node <= ZONES.size(); node++) {
-            restart(node, "");
-        }
+        nodes.startAll();
         awaitSuccess("cluster status --check");
         assertThat(ask("cluster status").out()).doesNotContain("ZONE");
         assertThat(ask("message send orders --text kept").status()).isZero();
 
         for (int node = 1; node <= ZONES.size(); node++) {
-            restart(node, ZONES.get(node - 1));
+            nodes.start(node, "node.zone=" + ZONES.get(node - 1));
             awaitSuccess("cluster status --check --ignore-zones");
         }
         Await.until(
@@ -64,8 +58,8 @@ class ZoneCommandTest {
         awaitOutput("cluster settings --output json", "\"leader-zone\": \"3\"");
         awaitOutput("cluster partitions --output json", "\"leader\": 4");
 
-        stop(1);
-        stop(2);
+        nodes.stop(1);
+        nodes.stop(2);
         awaitSuccess("queue stat orders");
         assertThat(ask("message consume orders --count 1 --wait 60s --body-only")
                         .out()
@@ -81,33 +75,8 @@ class ZoneCommandTest {
         assertThat(run.err()).contains("--ignore-zones needs --check");
     }
 
-    private String address(int node, int offset) {
-        return "127.0.0.1:" + (firstPort + 3 * (node - 1) + offset);
-    }
-
-    private static String ofAllNodes(IntFunction<String> text) {
-        return IntStream.rangeClosed(1, ZONES.size()).mapToObj(text).collect(Collectors.joining(","));
-    }
-
-    private void stop(int node) {
-        Optional.ofNullable(running.remove(node)).ifPresent(Node::close);
-    }
-
-    private void restart(int number, String zone) throws IOException {
-        stop(number);
-        Node node = Node.start(NodeConfig.defaults()
-                .withAssignment("node.id=" + number)
-                .withAssignment("node.zone=" + zone)
-                .withAssignment("node.data=" + directory.resolve("node-" + number))
-                .withAssignment("log.segment-size=8MiB")
-                .withAssignment("listen.address=" + address(number, 0))
-                .withAssignment("cluster.nodes=" + ofAllNodes(each -> each + "=" + address(each, 1))));
-        running.put(number, node);
-        node.listen();
-    }
-
     private CommandRun ask(String command) {
-        return CommandRun.of((command + " --url corduroy://" + ofAllNodes(node -> address(node, 0))).split(" ", -1));
+        return CommandRun.of((command + " --url " + nodes.layout().url()).split(" ", -1));
     }
 
     private void awaitSuccess(String command) {

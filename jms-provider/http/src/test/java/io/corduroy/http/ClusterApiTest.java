@@ -2,6 +2,7 @@ package io.corduroy.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.harness.ClusterBuilder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -14,12 +15,12 @@ import org.junit.jupiter.api.io.TempDir;
 class ClusterApiTest {
     @Test
     void anyNodeServesAllPartitionsAndIsReadyOnlyWithAQuorum(@TempDir Path directory) throws IOException {
-        String nodes = TestNode.clusterNodes();
-        try (TestNode first = TestNode.member(1, nodes, directory)) {
+        ClusterBuilder cluster = new ClusterBuilder(directory, 3);
+        try (TestNode first = new TestNode(cluster.settings(1))) {
             assertThat(first.get("/health/live").status()).isEqualTo(200);
             assertThat(first.get("/health/ready").status()).isEqualTo(503);
-            try (TestNode second = TestNode.member(2, nodes, directory)) {
-                try (TestNode third = TestNode.member(3, nodes, directory)) {
+            try (TestNode second = new TestNode(cluster.settings(2))) {
+                try (TestNode third = new TestNode(cluster.settings(3))) {
                     List.of(first, second, third).forEach(each -> each.awaitReadiness(200));
                     first.ok("queue/create", "name", "spread", "partitions", 3);
                     IntStream.range(0, 24).forEach(i -> second.ok("message/send", "name", "spread", "group", i));

@@ -2,6 +2,7 @@ package io.corduroy.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.harness.ClusterBuilder;
 import io.corduroy.server.login.Users;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -18,11 +19,10 @@ class ClusterSessionsTest {
 
     @Test
     void aSessionWorksOnEveryNodeUntilSignOutRemovalOrTheLossOfItsNode() throws IOException {
-        String nodes = TestNode.clusterNodes();
-        String users = TestNode.users(directory, "ann", "bob");
-        try (TestNode second = member(2, nodes, users);
-                TestNode third = member(3, nodes, users)) {
-            try (TestNode first = member(1, nodes, users)) {
+        ClusterBuilder cluster = new ClusterBuilder(directory, 3).set(TestNode.users(directory, "ann", "bob"));
+        try (TestNode second = new TestNode(cluster.settings(2));
+                TestNode third = new TestNode(cluster.settings(3))) {
+            try (TestNode first = new TestNode(cluster.settings(1))) {
                 List<TestNode> all = List.of(first, second, third);
                 all.forEach(each -> each.awaitReadiness(200));
 
@@ -64,9 +64,5 @@ class ClusterSessionsTest {
         at.user = user;
         String token = at.ok("session/open").field("token").toString();
         all.forEach(each -> each.token = token);
-    }
-
-    private TestNode member(int id, String nodes, String users) throws IOException {
-        return new TestNode("node.id=" + id, nodes, users, "node.data=" + directory.resolve("node-" + id));
     }
 }

@@ -3,6 +3,7 @@ package io.corduroy.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.corduroy.harness.ClusterBuilder;
 import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
 import java.io.IOException;
@@ -247,10 +248,10 @@ class ConsoleLogTest {
     @EnumSource
     void growsAClusterAndChangesItsReplicationFactor(Browser.Input input, @TempDir Path directory) throws IOException {
         browser.input = input;
-        String nodes = TestNode.clusterNodes();
-        try (TestNode first = TestNode.member(1, nodes, directory);
-                TestNode second = TestNode.member(2, nodes, directory);
-                TestNode third = TestNode.member(3, nodes, directory)) {
+        ClusterBuilder cluster = new ClusterBuilder(directory, 3);
+        try (TestNode first = new TestNode(cluster.settings(1));
+                TestNode second = new TestNode(cluster.settings(2));
+                TestNode third = new TestNode(cluster.settings(3))) {
             List.of(first, second, third).forEach(each -> each.awaitReadiness(200));
             browser.open(first, "nodes")
                     .press("Add log partitions")

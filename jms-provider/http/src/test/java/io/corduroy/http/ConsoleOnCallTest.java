@@ -2,6 +2,7 @@ package io.corduroy.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.harness.ClusterBuilder;
 import jakarta.jms.JMSContext;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -90,10 +91,10 @@ class ConsoleOnCallTest {
 
     @Test
     void theNodesOfAClusterFitToo(@TempDir Path directory) throws IOException {
-        String nodes = TestNode.clusterNodes();
-        try (TestNode first = TestNode.member(1, "europe-west4-a", nodes, directory);
-                TestNode second = TestNode.member(2, "europe-west4-b", nodes, directory);
-                TestNode third = TestNode.member(3, "europe-west4-b", nodes, directory)) {
+        ClusterBuilder cluster = new ClusterBuilder(directory, 3);
+        try (TestNode first = new TestNode(cluster.settings(1, "node.zone=europe-west4-a"));
+                TestNode second = new TestNode(cluster.settings(2, "node.zone=europe-west4-b"));
+                TestNode third = new TestNode(cluster.settings(3, "node.zone=europe-west4-b"))) {
             List.of(first, second, third).forEach(each -> each.awaitReadiness(200));
             browser.open(first, "nodes").sees("europe-west4-b", " free of ");
             TestNode.await(browser::text, () -> !browser.text().contains("Loading…"));

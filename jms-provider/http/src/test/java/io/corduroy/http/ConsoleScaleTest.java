@@ -2,6 +2,7 @@ package io.corduroy.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.harness.ClusterBuilder;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.server.admin.AdminAuthorizer;
@@ -34,10 +35,10 @@ class ConsoleScaleTest {
 
     @Test
     void inACluster(@TempDir Path directory) throws IOException {
-        String nodes = TestNode.clusterNodes();
-        try (TestNode first = TestNode.member(1, nodes, directory);
-                TestNode second = TestNode.member(2, nodes, directory);
-                TestNode third = TestNode.member(3, nodes, directory)) {
+        ClusterBuilder cluster = new ClusterBuilder(directory, 3);
+        try (TestNode first = new TestNode(cluster.settings(1));
+                TestNode second = new TestNode(cluster.settings(2));
+                TestNode third = new TestNode(cluster.settings(3))) {
             List.of(first, second, third).forEach(each -> each.awaitReadiness(200));
             measure("three nodes", first);
         }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.client.CorduroyXAConnectionFactory;
+import io.corduroy.harness.ClusterBuilder;
 import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
 import jakarta.jms.XAJMSContext;
@@ -297,10 +298,10 @@ class ConsoleTest {
     @EnumSource
     void managesACluster(Browser.Input input, @TempDir Path directory) throws IOException {
         browser.input = input;
-        String nodes = TestNode.clusterNodes();
-        try (TestNode first = TestNode.member(1, nodes, directory);
-                TestNode second = TestNode.member(2, nodes, directory)) {
-            try (TestNode third = TestNode.member(3, nodes, directory)) {
+        ClusterBuilder cluster = new ClusterBuilder(directory, 3);
+        try (TestNode first = new TestNode(cluster.settings(1));
+                TestNode second = new TestNode(cluster.settings(2))) {
+            try (TestNode third = new TestNode(cluster.settings(3))) {
                 List.of(first, second, third).forEach(each -> each.awaitReadiness(200));
                 browser.open(first, "")
                         .press("All replicas in sync", "Drain node 2", "Drain")
@@ -323,10 +324,10 @@ class ConsoleTest {
     @EnumSource
     void showsThePartitionsThatDependOnOneZone(Browser.Input input, @TempDir Path directory) throws IOException {
         browser.input = input;
-        String nodes = TestNode.clusterNodes();
-        try (TestNode first = TestNode.member(1, "east", nodes, directory);
-                TestNode second = TestNode.member(2, "east", nodes, directory);
-                TestNode third = TestNode.member(3, "west", nodes, directory)) {
+        ClusterBuilder cluster = new ClusterBuilder(directory, 3);
+        try (TestNode first = new TestNode(cluster.settings(1, "node.zone=east"));
+                TestNode second = new TestNode(cluster.settings(2, "node.zone=east"));
+                TestNode third = new TestNode(cluster.settings(3, "node.zone=west"))) {
             List.of(first, second, third).forEach(each -> each.awaitReadiness(200));
             browser.open(first, "")
                     .press("4 partitions would not survive the loss of a zone")

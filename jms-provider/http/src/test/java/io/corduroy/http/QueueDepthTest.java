@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.LIST;
 
 import io.corduroy.client.CorduroyConnectionFactory;
+import io.corduroy.harness.ClusterBuilder;
 import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
 import java.io.IOException;
@@ -210,7 +211,7 @@ class QueueDepthTest {
     @Test
     @Tag("full")
     void aNodeWithoutAQuorumReportsAnError(@TempDir Path directory) throws IOException {
-        try (TestNode alone = new TestNode(TestNode.clusterNodes(), "http.jolokia=true", "node.data=" + directory)) {
+        try (TestNode alone = new TestNode(new ClusterBuilder(directory, 3).settings(1, "http.jolokia=true"))) {
             assertThat(alone.get(READ + CLASSIC + "orders/QueueSize").json()).doesNotContainKey("value");
             assertThat(alone.get("/api/v1/queue/depth?name=orders").status()).isNotEqualTo(200);
         }

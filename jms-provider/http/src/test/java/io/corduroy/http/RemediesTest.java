@@ -15,6 +15,7 @@ import static io.corduroy.server.health.ProblemKind.PARTITION_STOPPED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.corduroy.harness.ClusterBuilder;
 import io.corduroy.server.Node;
 import io.corduroy.server.health.ProblemKind;
 import io.corduroy.server.login.Authenticator;
@@ -139,18 +140,18 @@ class RemediesTest {
     @Test
     @Tag("full")
     void startingNodesAndLoweringTheFactorEndTheProblemsOfReplication() throws IOException {
-        String peers = TestNode.clusterNodes();
-        TestNode first = own(TestNode.member(1, peers, directory));
-        TestNode second = own(TestNode.member(2, peers, directory));
-        TestNode third = own(TestNode.member(3, peers, directory));
+        ClusterBuilder cluster = new ClusterBuilder(directory, 3);
+        TestNode first = own(new TestNode(cluster.settings(1)));
+        TestNode second = own(new TestNode(cluster.settings(2)));
+        TestNode third = own(new TestNode(cluster.settings(3)));
         await(first);
 
         third.close();
         await(first, NODE_UNREACHABLE, OUT_OF_SYNC);
         second.close();
         await(first, PARTITION_OFFLINE);
-        own(TestNode.member(2, peers, directory));
-        own(TestNode.member(3, peers, directory));
+        own(new TestNode(cluster.settings(2)));
+        own(new TestNode(cluster.settings(3)));
         await(first);
 
         first.ok("cluster/replication-factor", "factor", 3);

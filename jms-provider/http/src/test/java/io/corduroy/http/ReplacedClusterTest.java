@@ -3,18 +3,18 @@ package io.corduroy.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.corduroy.harness.ClusterBuilder;
 import io.corduroy.log.storage.FileStorage;
 import io.corduroy.log.storage.Storage;
 import io.corduroy.metadata.ClusterImage;
 import io.corduroy.server.DirectorySplit;
-import io.corduroy.server.Node;
 import io.corduroy.server.NodeAtRest;
 import io.corduroy.server.config.NodeConfig;
-import io.corduroy.transport.LocalPorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,11 +23,11 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class ReplacedClusterTest {
     private final Path directory;
-    private final int port = LocalPorts.reserve(4);
-    private final String both = "cluster.nodes=1=127.0.0.1:" + port + ",2=127.0.0.1:" + (port + 2);
+    private final ClusterBuilder cluster;
 
     ReplacedClusterTest(@TempDir Path directory) {
         this.directory = directory;
+        cluster = new ClusterBuilder(directory, 2).set("log.segment-size=8MiB");
     }
 
     private NodeConfig config(String name) {
@@ -35,14 +35,9 @@ class ReplacedClusterTest {
     }
 
     private TestNode start(String name, int id, int partitions, String... more) throws IOException {
-        NodeConfig config = config(name)
-                .withAssignment("node.id=" + id)
-                .withAssignment("node.partitions=" + partitions)
-                .withAssignment(both);
-        for (String setting : more) {
-            config = config.withAssignment(setting);
-        }
-        return new TestNode(Node.start(config));
+        Stream<String> own = Stream.of(
+                cluster.settings(id, "node.data=" + directory.resolve(name), "node.partitions=" + partitions));
+        return new TestNode(Stream.concat(own, Stream.of(more)).toArray(String[]::new));
     }
 
     /** Runs a cluster of two nodes, which writes two backups on node 1. */

@@ -3,6 +3,7 @@ package io.corduroy.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.corduroy.harness.ClusterBuilder;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.server.admin.AdminAuthorizer;
 import io.corduroy.server.admin.AdminAuthorizer.Caller;
@@ -54,11 +55,10 @@ class RestoredUsersTest {
     @Test
     @Tag("full")
     void aNodeWithoutAuthenticationRefusesClientsOnceItsClusterStoresUsers() throws IOException {
-        String peers = TestNode.clusterNodes();
-        String[] unsecured = {"node.id=3", peers, SMALL, "node.data=" + directory.resolve("3")};
-        try (TestNode first = new TestNode("node.id=1", peers, SMALL, users, "node.data=" + directory.resolve("1"));
-                TestNode second =
-                        new TestNode("node.id=2", peers, SMALL, users, "node.data=" + directory.resolve("2"));
+        ClusterBuilder cluster = new ClusterBuilder(directory, 3).set(SMALL);
+        String[] unsecured = cluster.settings(3);
+        try (TestNode first = new TestNode(cluster.settings(1, users));
+                TestNode second = new TestNode(cluster.settings(2, users));
                 TestNode third = new TestNode(unsecured)) {
             first.awaitReadiness(200);
             second.awaitReadiness(200);
@@ -78,13 +78,11 @@ class RestoredUsersTest {
     @Test
     @Tag("full")
     void aLoginDoesNotOutlastTheNewsOfStoredUsers() throws IOException {
-        String peers = TestNode.clusterNodes();
+        ClusterBuilder cluster = new ClusterBuilder(directory, 3).set(SMALL);
         String anonymous = "login.anonymous=true";
-        try (TestNode first = new TestNode(
-                        "node.id=1", peers, SMALL, users, anonymous, "node.data=" + directory.resolve("1"));
-                TestNode second = new TestNode(
-                        "node.id=2", peers, SMALL, users, anonymous, "node.data=" + directory.resolve("2"));
-                TestNode third = new TestNode("node.id=3", peers, SMALL, "node.data=" + directory.resolve("3"))) {
+        try (TestNode first = new TestNode(cluster.settings(1, users, anonymous));
+                TestNode second = new TestNode(cluster.settings(2, users, anonymous));
+                TestNode third = new TestNode(cluster.settings(3))) {
             List.of(first, second, third).forEach(node -> node.awaitReadiness(200));
             try (JMSContext earlier = third.jms("")) {
                 earlier.start();

@@ -7,7 +7,6 @@ import io.corduroy.server.Node;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.login.PasswordHash;
 import io.corduroy.server.login.Users;
-import io.corduroy.transport.LocalPorts;
 import jakarta.jms.JMSContext;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -95,21 +94,6 @@ final class TestNode implements AutoCloseable {
         }
         users.write(directory.resolve("users"));
         return "login.users=" + directory.resolve("users");
-    }
-
-    /** The setting for three nodes. Each uses two adjacent ports. */
-    static String clusterNodes() {
-        int first = LocalPorts.reserve(6);
-        return "cluster.nodes=1=127.0.0.1:%d,2=127.0.0.1:%d,3=127.0.0.1:%d".formatted(first, first + 2, first + 4);
-    }
-
-    static TestNode member(int id, String clusterNodes, Path directory) throws IOException {
-        return member(id, "", clusterNodes, directory);
-    }
-
-    static TestNode member(int id, String zone, String clusterNodes, Path directory) throws IOException {
-        return new TestNode(
-                "node.id=" + id, "node.zone=" + zone, clusterNodes, "node.data=" + directory.resolve("node-" + id));
     }
 
     static String basic(String user) {

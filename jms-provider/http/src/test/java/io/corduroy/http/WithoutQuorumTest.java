@@ -2,6 +2,7 @@ package io.corduroy.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.harness.ClusterBuilder;
 import io.corduroy.protocol.AdminVerb;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,13 +24,13 @@ class WithoutQuorumTest {
             Set.of(AdminVerb.ACL_LIST, AdminVerb.ACL_STATUS, AdminVerb.USER_LIST, AdminVerb.NODE_LOG_LEVELS);
 
     private final List<TestNode> nodes = new ArrayList<>();
-    private final String peers = TestNode.clusterNodes();
+    private final ClusterBuilder cluster;
     private final Path directory;
-    private final String users;
 
     WithoutQuorumTest(@TempDir Path directory) throws IOException {
         this.directory = directory;
-        users = TestNode.users(directory, "admin");
+        cluster = new ClusterBuilder(directory, 3)
+                .set(TestNode.users(directory, "admin"), "http.metrics-users=ada", "log.segment-size=8MiB");
     }
 
     @AfterEach
@@ -198,13 +199,7 @@ class WithoutQuorumTest {
     }
 
     private TestNode start(int id, String data) throws IOException {
-        TestNode node = new TestNode(
-                "node.id=" + id,
-                peers,
-                users,
-                "http.metrics-users=ada",
-                "log.segment-size=8MiB",
-                "node.data=" + directory.resolve(data));
+        TestNode node = new TestNode(cluster.settings(id, "node.data=" + directory.resolve(data)));
         node.user = "admin";
         nodes.add(node);
         return node;

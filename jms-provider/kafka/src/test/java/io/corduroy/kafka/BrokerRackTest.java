@@ -2,10 +2,10 @@ package io.corduroy.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.harness.ClusterBuilder;
+import io.corduroy.harness.InProcessNodes;
 import io.corduroy.server.Node;
-import io.corduroy.transport.LocalPorts;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -31,21 +31,14 @@ class BrokerRackTest {
     @Test
     @Tag("full")
     void aClusterReportsTheZoneOfEachNodeThatHasOne(@TempDir Path directory) throws Exception {
-        int port = LocalPorts.reserve(6);
-        String members =
-                "cluster.nodes=1=127.0.0.1:%d,2=127.0.0.1:%d,3=127.0.0.1:%d".formatted(port, port + 2, port + 4);
-        List<Node> nodes = new ArrayList<>();
-        try {
-            for (String zone : List.of("a", "b", "")) {
-                int id = nodes.size() + 1;
-                nodes.add(TestNodes.start(
-                        "node.id=" + id, members, "node.zone=" + zone, "node.data=" + directory.resolve("node-" + id)));
-            }
-            PollingMember.await(() -> nodes.stream()
+        List<String> zones = List.of("a", "b", "");
+        try (InProcessNodes<Node> nodes = new ClusterBuilder(directory, 3)
+                .setEach(node -> List.of("node.zone=" + zones.get(node - 1)))
+                .inProcess(TestNodes::start)
+                .startAll()) {
+            PollingMember.await(() -> nodes.running().stream()
                     .allMatch(node -> node.clusterHealth().orElseThrow().isHealthy()));
-            assertRacks(nodes.get(2), Map.of(1, "a", 2, "b", 3, NO_RACK));
-        } finally {
-            nodes.forEach(Node::close);
+            assertRacks(nodes.node(3), Map.of(1, "a", 2, "b", 3, NO_RACK));
         }
     }
 

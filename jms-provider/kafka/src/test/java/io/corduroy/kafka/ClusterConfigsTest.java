@@ -3,10 +3,10 @@ package io.corduroy.kafka;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.corduroy.harness.ClusterBuilder;
+import io.corduroy.harness.InProcessNodes;
 import io.corduroy.server.Node;
-import io.corduroy.transport.LocalPorts;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
@@ -24,26 +24,19 @@ class ClusterConfigsTest {
 
     @Test
     void configsAndAssignmentsHoldOnEveryPartitionAfterAFailover(@TempDir Path directory) throws Exception {
-        int port = LocalPorts.reserve(6);
-        String members =
-                "cluster.nodes=1=127.0.0.1:%d,2=127.0.0.1:%d,3=127.0.0.1:%d".formatted(port, port + 2, port + 4);
-        List<Node> nodes = new ArrayList<>();
-        try {
-            for (int id = 1; id <= 3; id++) {
-                nodes.add(TestNodes.start(
-                        "node.id=" + id, members, "node.partitions=3", "node.data=" + directory.resolve("node-" + id)));
-            }
-            Map<String, Object> config = TestNodes.clientConfig(nodes.get(1));
+        try (InProcessNodes<Node> nodes = new ClusterBuilder(directory, 3)
+                .set("node.partitions=3")
+                .inProcess(TestNodes::start)
+                .startAll()) {
+            Map<String, Object> config = TestNodes.clientConfig(nodes.node(2));
             try (var producer = TestNodes.producer(config)) {
                 producer.send(new ProducerRecord<>("formed", new byte[1])).get();
             }
             create(config);
 
-            nodes.get(0).close();
+            nodes.stop(1);
 
             assertLimited(config);
-        } finally {
-            nodes.forEach(Node::close);
         }
     }
 

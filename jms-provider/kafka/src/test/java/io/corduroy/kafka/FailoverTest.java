@@ -2,12 +2,11 @@ package io.corduroy.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.harness.ClusterBuilder;
+import io.corduroy.harness.InProcessNodes;
 import io.corduroy.server.Node;
-import io.corduroy.transport.LocalPorts;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
@@ -28,22 +27,11 @@ class FailoverTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void clientsFollowLeadersWhenTheirBootstrapNodeStops(boolean idempotent, @TempDir Path directory) throws Exception {
-        int port = LocalPorts.reserve(6);
-        String members =
-                "cluster.nodes=1=127.0.0.1:%d,2=127.0.0.1:%d,3=127.0.0.1:%d".formatted(port, port + 2, port + 4);
-        List<Node> nodes = new ArrayList<>();
-        try {
-            for (int id = 1; id <= 3; id++) {
-                nodes.add(TestNodes.start(
-                        "node.id=" + id,
-                        members,
-                        "node.partitions=3",
-                        "kafka.default-partitions=" + PARTITIONS,
-                        "node.data=" + directory.resolve("node-" + id)));
-            }
-            produceAndReadWhileStopping(nodes.get(0), idempotent);
-        } finally {
-            nodes.forEach(Node::close);
+        try (InProcessNodes<Node> nodes = new ClusterBuilder(directory, 3)
+                .set("node.partitions=3", "kafka.default-partitions=" + PARTITIONS)
+                .inProcess(TestNodes::start)
+                .startAll()) {
+            produceAndReadWhileStopping(nodes.node(1), idempotent);
         }
     }
 

@@ -2,10 +2,10 @@ package io.corduroy.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.harness.ClusterBuilder;
+import io.corduroy.harness.InProcessNodes;
 import io.corduroy.server.Node;
-import io.corduroy.transport.LocalPorts;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -26,23 +26,18 @@ class HandoverTest {
 
     @Test
     void describesConfigsWhileANodeHandsOverAndStops(@TempDir Path directory) throws Exception {
-        int port = LocalPorts.reserve(6);
-        String members =
-                "cluster.nodes=1=127.0.0.1:%d,2=127.0.0.1:%d,3=127.0.0.1:%d".formatted(port, port + 2, port + 4);
-        List<Node> nodes = new ArrayList<>();
-        try {
-            for (int id = 1; id <= 3; id++) {
-                nodes.add(TestNodes.start(
-                        "node.id=" + id, members, "node.partitions=6", "node.data=" + directory.resolve("node-" + id)));
-            }
-            try (Admin admin = Admin.create(TestNodes.clientConfig(nodes.get(1)))) {
+        try (InProcessNodes<Node> nodes = new ClusterBuilder(directory, 3)
+                .set("node.partitions=6")
+                .inProcess(TestNodes::start)
+                .startAll()) {
+            try (Admin admin = Admin.create(TestNodes.clientConfig(nodes.node(2)))) {
                 admin.createTopics(TOPICS.stream()
                                 .map(topic -> new NewTopic(topic.name(), 1, (short) 3))
                                 .toList())
                         .all()
                         .get();
 
-                CompletableFuture<Void> stopped = CompletableFuture.runAsync(nodes.get(0)::close);
+                CompletableFuture<Void> stopped = CompletableFuture.runAsync(nodes.node(1)::close);
                 do {
                     // Concurrent calls go to different nodes, including the one that stops.
                     for (var call : IntStream.range(0, 6)
@@ -52,8 +47,6 @@ class HandoverTest {
                     }
                 } while (!stopped.isDone());
             }
-        } finally {
-            nodes.forEach(Node::close);
         }
     }
 }

@@ -2,9 +2,9 @@ package io.corduroy.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.harness.ClusterBuilder;
 import io.corduroy.kafka.topic.LeaderEpochs;
 import io.corduroy.server.Node;
-import io.corduroy.transport.LocalPorts;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -46,16 +46,9 @@ class MisroutedConsumerTest {
     @BeforeAll
     @Timeout(600) // the default limit applies only to test methods
     static void start(@TempDir Path directory) throws Exception {
-        int port = LocalPorts.reserve(6);
-        String members =
-                "cluster.nodes=1=127.0.0.1:%d,2=127.0.0.1:%d,3=127.0.0.1:%d".formatted(port, port + 2, port + 4);
-        for (int id = 1; id <= 3; id++) {
-            NODES.add(TestNodes.start(
-                    "node.id=" + id,
-                    members,
-                    "node.partitions=2",
-                    "log.segment-size=8MiB",
-                    "node.data=" + directory.resolve("node-" + id)));
+        ClusterBuilder cluster = new ClusterBuilder(directory, 3).set("node.partitions=2", "log.segment-size=8MiB");
+        for (int id = 1; id <= cluster.size(); id++) {
+            NODES.add(TestNodes.start(cluster.settings(id)));
         }
         try (Admin admin = Admin.create(TestNodes.clientConfig(NODES.get(0)))) {
             while (!creates(admin)) {

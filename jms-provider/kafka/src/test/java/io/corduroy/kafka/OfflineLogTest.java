@@ -2,15 +2,15 @@ package io.corduroy.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.harness.ClusterBuilder;
+import io.corduroy.harness.InProcessNodes;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.MetadataImage;
 import io.corduroy.protocol.group.GroupRequest;
 import io.corduroy.server.Node;
-import io.corduroy.transport.LocalPorts;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,23 +39,12 @@ class OfflineLogTest {
 
     @Test
     void topicsKeepTheirOnlinePartitionsWhileTheirHomeIsOffline(@TempDir Path directory) throws Exception {
-        int port = LocalPorts.reserve(6);
-        String members =
-                "cluster.nodes=1=127.0.0.1:%d,2=127.0.0.1:%d,3=127.0.0.1:%d".formatted(port, port + 2, port + 4);
-        List<Node> nodes = new ArrayList<>();
-        try {
-            for (int id = 1; id <= 3; id++) {
-                nodes.add(TestNodes.start(
-                        "node.id=" + id,
-                        members,
-                        "node.partitions=" + LOGS,
-                        "log.segment-size=8MiB",
-                        "node.data=" + directory.resolve("node-" + id)));
-            }
-            leaveOneReplica(nodes.get(0));
-            check(nodes.get(0), nodes.get(LOST - 1));
-        } finally {
-            nodes.forEach(Node::close);
+        try (InProcessNodes<Node> nodes = new ClusterBuilder(directory, 3)
+                .set("node.partitions=" + LOGS, "log.segment-size=8MiB")
+                .inProcess(TestNodes::start)
+                .startAll()) {
+            leaveOneReplica(nodes.node(1));
+            check(nodes.node(1), nodes.node(LOST));
         }
     }
 

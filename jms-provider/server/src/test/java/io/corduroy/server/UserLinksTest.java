@@ -5,17 +5,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.management.UnixOperatingSystemMXBean;
 import io.corduroy.client.engine.Nothing;
+import io.corduroy.harness.ClusterBuilder;
+import io.corduroy.harness.InProcessNodes;
 import io.corduroy.protocol.AccessTokens;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.MetadataImage;
 import io.corduroy.server.admin.AdministrationBean;
 import io.corduroy.server.config.NodeConfig;
-import io.corduroy.server.config.Settings;
 import io.corduroy.server.link.RawClient;
 import io.corduroy.server.login.Authentication;
 import io.corduroy.server.login.Authenticator;
 import io.corduroy.server.login.Identity;
-import io.corduroy.transport.LocalPorts;
 import io.corduroy.transport.Loop;
 import io.corduroy.transport.Loops;
 import java.io.IOException;
@@ -31,7 +31,6 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -50,11 +49,10 @@ import org.junit.jupiter.api.io.TempDir;
 class UserLinksTest {
     private final Loops loops = Loops.start("gateway", 1);
     private final Loop loop = loops.all().get(0);
-    private final List<NodeConfig> configs = new ArrayList<>();
-    private final List<Node> nodes = new ArrayList<>();
     private final List<HostedClient> clients = new ArrayList<>();
     private final List<String> logins = new CopyOnWriteArrayList<>();
     private final Semaphore thaw = new Semaphore(0);
+    private InProcessNodes<Node> nodes;
     private int queues;
 
     /** A password is the login's lifetime. An anonymous login freezes the loop that checks it. */
@@ -81,34 +79,18 @@ class UserLinksTest {
         }
     };
 
-    private static NodeConfig config(Path directory, int node, String members) {
-        return NodeConfig.defaults()
-                .with(Settings.NODE_ID, node)
-                .with(Settings.NODE_PARTITIONS, 3)
-                .with(Settings.NODE_LOOPS, 1)
-                .withAssignment("node.data=" + directory.resolve("node" + node))
-                .withAssignment("cluster.nodes=" + members)
-                .withAssignment("listen.address=127.0.0.1:0")
-                .withAssignment("listen.idle-timeout=4s")
-                .withAssignment("cluster.secret=known to all three nodes")
-                .withAssignment("cluster.tls.enabled=true")
-                .withAssignment("cluster.tls.key-store=../../cluster/transport/src/test/resources/tls/listener.p12")
-                .withAssignment("cluster.tls.key-store-password=changeit");
-    }
-
-    private static String members(int count) {
-        return IntStream.rangeClosed(1, count)
-                .mapToObj(node -> node + "=127.0.0.1:" + LocalPorts.reserve(2))
-                .collect(Collectors.joining(","));
-    }
-
     @BeforeAll
     void start(@TempDir Path directory) throws IOException {
-        String members = members(3);
-        for (int node = 1; node <= 3; node++) {
-            configs.add(config(directory, node, members));
-            nodes.add(startNode(node));
-        }
+        ClusterBuilder cluster = new ClusterBuilder(directory, 3)
+                .set(
+                        "node.partitions=3",
+                        "node.loops=1",
+                        "listen.idle-timeout=4s",
+                        "cluster.secret=known to all three nodes",
+                        "cluster.tls.enabled=true",
+                        "cluster.tls.key-store=../../cluster/transport/src/test/resources/tls/listener.p12",
+                        "cluster.tls.key-store-password=changeit");
+        nodes = cluster.inProcess(this::launch).startAll();
         awaitLeaders();
         admin("acl.grant", "principal=group:staff&rights=create,send,consume&on=*");
         admin("acl.grant", "principal=user:root&rights=admin");
@@ -116,8 +98,12 @@ class UserLinksTest {
         admin("acl.enable", "");
     }
 
-    private Node startNode(int number) throws IOException {
-        Node node = Node.start(configs.get(number - 1), authenticator);
+    private Node launch(String... settings) throws IOException {
+        NodeConfig config = NodeConfig.defaults();
+        for (String setting : settings) {
+            config = config.withAssignment(setting);
+        }
+        Node node = Node.start(config, authenticator);
         node.listen();
         return node;
     }
@@ -126,7 +112,7 @@ class UserLinksTest {
     void awaitLeaders() {
         await(
                 "all replicas in sync",
-                () -> nodes.stream()
+                () -> nodes.running().stream()
                         .allMatch(node -> node.topology().level() > 0
                                 && node.topology().partitions().stream()
                                         .allMatch(each -> each.leader() > 0
@@ -144,16 +130,16 @@ class UserLinksTest {
     @AfterAll
     void stop() {
         loops.close();
-        nodes.forEach(Node::close);
+        nodes.close();
     }
 
     private List<?> admin(String verb, String arguments) {
-        return new AdministrationBean(nodes.get(0).administration()).execute(verb, arguments);
+        return new AdministrationBean(nodes.node(1).administration()).execute(verb, arguments);
     }
 
     /** The leader of partition 1. */
     private int far() {
-        return nodes.get(0).topology().partitions().get(0).leader();
+        return nodes.node(1).topology().partitions().get(0).leader();
     }
 
     private int near() {
@@ -168,7 +154,7 @@ class UserLinksTest {
     }
 
     private HostedClient open(int node, String user, String password, String clientId) {
-        HostedClient client = HostedClient.open(nodes.get(node - 1), loop, user, password, clientId);
+        HostedClient client = HostedClient.open(nodes.node(node), loop, user, password, clientId);
         clients.add(client);
         return client;
     }
@@ -189,8 +175,8 @@ class UserLinksTest {
     }
 
     private int connections(int node) {
-        nodes.get(node - 1).metrics().sample();
-        return nodes.get(node - 1).metrics().latest().orElseThrow().protocols().getOrDefault("openwire", 0);
+        nodes.node(node).metrics().sample();
+        return nodes.node(node).metrics().latest().orElseThrow().protocols().getOrDefault("openwire", 0);
     }
 
     @Test
@@ -295,7 +281,7 @@ class UserLinksTest {
         HostedClient client = open(near(), "ada", "0", "");
         DestinationName queue = farQueue();
         client.consume(queue);
-        CompletableFuture<Void> stopped = CompletableFuture.runAsync(nodes.get(leader - 1)::close);
+        CompletableFuture<Void> stopped = CompletableFuture.runAsync(nodes.node(leader)::close);
         List<String> sent = new ArrayList<>();
 
         for (int after = 0; after < 5; after += stopped.isDone() ? 1 : 0) {
@@ -303,7 +289,7 @@ class UserLinksTest {
             client.produce(queue, text).join();
             sent.add(text);
         }
-        nodes.set(leader - 1, startNode(leader));
+        nodes.start(leader);
 
         await("all messages once", () -> client.received.equals(sent));
         assertThat(logins).hasSize(1);
@@ -312,7 +298,7 @@ class UserLinksTest {
     @Test
     @Tag("full")
     void noticesAFrozenNodeAndContinuesWithTheNextLeader() {
-        Node leader = nodes.get(far() - 1);
+        Node leader = nodes.node(far());
         HostedClient client = open(near(), "ada", "0", "");
         DestinationName queue = farQueue();
         client.consume(queue);

@@ -2,25 +2,21 @@ package io.corduroy.compatibility;
 
 import io.corduroy.harness.Await;
 import io.corduroy.harness.BrokerProcess;
+import io.corduroy.harness.ClusterBuilder;
+import io.corduroy.harness.Servers;
 import io.corduroy.protocol.AdminVerb;
-import io.corduroy.transport.LocalPorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntFunction;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** A cluster of three nodes, in the folders {@code node-1} to {@code node-3}. Each node can run another build. */
 final class Nodes implements AutoCloseable {
     static final List<Integer> IDS = List.of(1, 2, 3);
 
-    private static final long STOP_TIMEOUT_MS = 60_000;
-
-    private final List<BrokerProcess> nodes = new ArrayList<>();
+    private final Servers servers;
 
     /** Prepares the nodes without starting them. */
     Nodes(Path directory, String... settings) throws IOException {
@@ -29,23 +25,19 @@ final class Nodes implements AutoCloseable {
 
     /** @param settings by node ID */
     Nodes(Path directory, IntFunction<String[]> settings) throws IOException {
-        int port = LocalPorts.reserve(6);
-        String peers = "cluster.nodes=1=127.0.0.1:%d,2=127.0.0.1:%d,3=127.0.0.1:%d".formatted(port, port + 2, port + 4);
-        for (int id : IDS) {
-            String[] all = Stream.concat(Stream.of("node.id=" + id, peers), Stream.of(settings.apply(id)))
-                    .toArray(String[]::new);
-            nodes.add(Build.current().server(directory.resolve("node-" + id), all));
-        }
+        servers = new ClusterBuilder(directory, IDS.size())
+                .set("node.partitions=3", "log.segment-size=8MiB")
+                .setEach(id -> List.of(settings.apply(id)))
+                .processes(List.of("-Xmx512m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"))
+                .useJar(Build.current().jar());
     }
 
     BrokerProcess node(int id) {
-        return nodes.get(id - 1);
+        return servers.node(id);
     }
 
     String url() {
-        return nodes.stream()
-                .map(node -> node.url().replace("corduroy://", ""))
-                .collect(Collectors.joining(",", "corduroy://", ""));
+        return servers.url();
     }
 
     /** Starts a node with a build, after stopping it if it runs. */
@@ -65,7 +57,7 @@ final class Nodes implements AutoCloseable {
 
     void stop(int id) throws IOException, InterruptedException {
         if (node(id).isRunning()) {
-            node(id).terminate(STOP_TIMEOUT_MS);
+            servers.stop(id);
         }
     }
 
@@ -119,6 +111,6 @@ final class Nodes implements AutoCloseable {
 
     @Override
     public void close() {
-        nodes.forEach(BrokerProcess::close);
+        servers.close();
     }
 }

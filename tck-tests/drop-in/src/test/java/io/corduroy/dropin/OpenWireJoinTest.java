@@ -3,7 +3,8 @@ package io.corduroy.dropin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.corduroy.harness.ListenerCluster;
+import io.corduroy.harness.ClusterBuilder;
+import io.corduroy.harness.Servers;
 import jakarta.jms.Message;
 import jakarta.jms.XAConnection;
 import jakarta.jms.XASession;
@@ -21,11 +22,17 @@ import org.junit.jupiter.api.io.TempDir;
 class OpenWireJoinTest {
     @Test
     void aBranchOnTwoNodesRollsBackInsteadOfCommittingHalf(@TempDir Path directory) throws Exception {
-        try (ListenerCluster cluster = new ListenerCluster(directory, "openwire");
-                XAConnection first =
-                        new ActiveMQXAConnectionFactory(cluster.urls().get(0)).createXAConnection();
-                XAConnection second =
-                        new ActiveMQXAConnectionFactory(cluster.urls().get(1)).createXAConnection()) {
+        try (Servers cluster = new ClusterBuilder(directory, 3)
+                        .set("node.partitions=3")
+                        .listeners("openwire")
+                        .processes()
+                        .startTogether();
+                XAConnection first = new ActiveMQXAConnectionFactory(
+                                "tcp://" + cluster.layout().address("openwire", 1))
+                        .createXAConnection();
+                XAConnection second = new ActiveMQXAConnectionFactory(
+                                "tcp://" + cluster.layout().address("openwire", 2))
+                        .createXAConnection()) {
             sendIn(first, 1, XAResource.TMNOFLAGS);
             XAResource last = sendIn(second, 1, XAResource.TMJOIN);
             assertThatThrownBy(() -> last.commit(xid(1), true)).hasMessageContaining("several connections");

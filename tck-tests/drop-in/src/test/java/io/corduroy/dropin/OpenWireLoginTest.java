@@ -2,8 +2,9 @@ package io.corduroy.dropin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.harness.ClusterBuilder;
 import io.corduroy.harness.Delay;
-import io.corduroy.harness.ListenerCluster;
+import io.corduroy.harness.Servers;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
 import java.io.IOException;
@@ -25,9 +26,13 @@ class OpenWireLoginTest {
     @Test
     void aLoginWaitsForALeader(@TempDir Path directory) throws Exception {
         ExecutorService threads = Executors.newCachedThreadPool();
-        try (ListenerCluster cluster = new ListenerCluster(directory, "openwire")) {
+        try (Servers cluster = new ClusterBuilder(directory, 3)
+                .set("node.partitions=3")
+                .listeners("openwire")
+                .processes()
+                .startTogether()) {
             List<String> ids = Target.numbers(6);
-            String url = cluster.urls().get(0);
+            String url = "tcp://" + cluster.layout().address("openwire", 1);
             for (String id : ids) {
                 logIn(url, id);
             }
@@ -46,7 +51,7 @@ class OpenWireLoginTest {
         }
     }
 
-    private static void signalOthers(ListenerCluster cluster, String signal) throws IOException {
+    private static void signalOthers(Servers cluster, String signal) throws IOException {
         cluster.node(2).signal(signal);
         cluster.node(3).signal(signal);
     }

@@ -1,6 +1,7 @@
 package io.corduroy.dropin;
 
-import io.corduroy.harness.ListenerCluster;
+import io.corduroy.harness.ClusterBuilder;
+import io.corduroy.harness.Servers;
 import io.corduroy.transport.LocalPorts;
 import jakarta.jms.Connection;
 import jakarta.jms.ConnectionFactory;
@@ -100,8 +101,16 @@ record Target(String name, Client client, List<String> urls, Stop stop) implemen
 
     private static Target corduroy(Client client, String listener) throws Exception {
         Path directory = Files.createTempDirectory(Path.of("target"), listener);
-        ListenerCluster cluster = new ListenerCluster(directory, listener);
-        return new Target("Corduroy at " + listener + ".address", client, cluster.urls(), cluster::close);
+        Servers cluster = new ClusterBuilder(directory, 3)
+                .set("node.partitions=3")
+                .listeners(listener)
+                .processes()
+                .startTogether();
+        return new Target(
+                "Corduroy at " + listener + ".address",
+                client,
+                cluster.layout().addresses("tcp://", listener),
+                cluster::close);
     }
 
     /** The URL of a node, from 1. */

@@ -4,26 +4,21 @@ import io.corduroy.client.AdminConnection;
 import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.harness.Await;
 import io.corduroy.harness.BrokerProcess;
+import io.corduroy.harness.ClusterBuilder;
 import io.corduroy.harness.Delay;
 import io.corduroy.harness.Program;
+import io.corduroy.harness.Servers;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.server.login.PasswordHash;
 import io.corduroy.server.login.Users;
-import io.corduroy.transport.LocalPorts;
 import jakarta.jms.JMSException;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Path;
 import java.security.KeyStore;
 import java.security.SecureRandom;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.function.Function;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
@@ -34,7 +29,6 @@ final class SecuredCluster implements AutoCloseable {
     static final String PASSWORD = "endurance-password";
 
     static final String ADMIN = "admin";
-    private static final List<String> LISTENERS = List.of("kafka", "openwire", "amqp", "stomp", "http");
     private static final List<String> JVM_OPTIONS = List.of(
             "-Xmx256m",
             "-XX:+ExitOnOutOfMemoryError",
@@ -51,8 +45,7 @@ final class SecuredCluster implements AutoCloseable {
             "log.read-cache=1MiB");
 
     private final Path directory;
-    private final List<BrokerProcess> processes = new ArrayList<>();
-    private final Map<String, List<Integer>> ports = new LinkedHashMap<>();
+    private final Servers servers;
     private final SSLContext tls = SSLContext.getInstance("TLS");
 
     SecuredCluster(Path directory) throws Exception {
@@ -60,16 +53,10 @@ final class SecuredCluster implements AutoCloseable {
         createCertificate();
         PasswordHash hash = PasswordHash.of(PASSWORD, 1_000, new SecureRandom());
         Users.none().with(ADMIN, hash).with(USER, hash).write(directory.resolve("users"));
-        for (String listener : LISTENERS) {
-            ports.put(listener, NODES.stream().map(node -> LocalPorts.reserve()).toList());
-        }
-        String peers = join(node -> node + "=127.0.0.1:" + LocalPorts.reserve(2));
-        for (int node : NODES) {
-            List<String> options = settings(node, peers).stream()
-                    .flatMap(each -> Stream.of("--set", each))
-                    .toList();
-            processes.add(new BrokerProcess(data(node), JVM_OPTIONS, options));
-        }
+        servers = new ClusterBuilder(directory, NODES.size())
+                .setEach(node -> settings())
+                .listeners("kafka", "openwire", "amqp", "stomp", "http")
+                .processes(JVM_OPTIONS);
     }
 
     private void createCertificate() throws Exception {
@@ -86,12 +73,10 @@ final class SecuredCluster implements AutoCloseable {
         tls.init(null, trust.getTrustManagers(), null);
     }
 
-    private List<String> settings(int node, String peers) {
+    private List<String> settings() {
         List<String> settings = new ArrayList<>(List.of(
-                "node.id=" + node,
                 "node.partitions=3",
                 "node.loops=3",
-                "cluster.nodes=" + peers,
                 "cluster.secret=" + PASSWORD,
                 "login.users=" + directory.resolve("users"),
                 "login.superusers=" + ADMIN,
@@ -104,14 +89,11 @@ final class SecuredCluster implements AutoCloseable {
             settings.add(section + ".key-store=" + keyStore());
             settings.add(section + ".key-store-password=" + PASSWORD);
         }
-        LISTENERS.forEach(listener -> settings.add(listener + ".address=127.0.0.1:" + port(listener, node)));
         return settings;
     }
 
     void start() throws IOException, JMSException {
-        for (BrokerProcess process : processes) {
-            process.start();
-        }
+        servers.start();
         Await.until("each node leads a log partition", this::isBalanced);
         administer(AdminVerb.ACL_GRANT, Map.of("principal", "user:" + ADMIN, "rights", "admin"));
         for (String rights : List.of("send,consume,browse,create", "use-group", "use-transactional-id")) {
@@ -145,26 +127,26 @@ final class SecuredCluster implements AutoCloseable {
 
     /** For Corduroy's client. */
     String url() {
-        return "corduroy+ssl://" + join(node -> URI.create(process(node).url()).getAuthority())
+        return servers.url().replace("corduroy:", "corduroy+ssl:")
                 + "?connectAttempts=20&reconnectTimeoutMs=-1&tls.trustStore=" + keyStore() + "&tls.trustStorePassword="
                 + PASSWORD;
     }
 
     /** A listener's addresses on all nodes, each after a prefix, with commas between them. */
     String addresses(String prefix, String listener) {
-        return join(node -> prefix + "127.0.0.1:" + port(listener, node));
+        return String.join(",", servers.layout().addresses(prefix, listener));
     }
 
     int port(String listener, int node) {
-        return Objects.requireNonNull(ports.get(listener)).get(node - 1);
+        return servers.layout().port(listener, node);
     }
 
     BrokerProcess process(int node) {
-        return processes.get(node - 1);
+        return servers.node(node);
     }
 
     Path data(int node) {
-        return directory.resolve("node-" + node);
+        return servers.layout().data(node);
     }
 
     /** The nodes' common key and certificate. Clients use the file as their trust store. */
@@ -176,12 +158,8 @@ final class SecuredCluster implements AutoCloseable {
         return tls;
     }
 
-    private static String join(Function<Integer, String> ofNode) {
-        return NODES.stream().map(ofNode).collect(Collectors.joining(","));
-    }
-
     @Override
     public void close() {
-        processes.forEach(BrokerProcess::close);
+        servers.close();
     }
 }

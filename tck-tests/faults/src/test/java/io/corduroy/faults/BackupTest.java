@@ -5,9 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.corduroy.client.AdminConnection;
 import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.faults.cluster.Leaders;
-import io.corduroy.faults.cluster.Servers;
 import io.corduroy.harness.Await;
 import io.corduroy.harness.BrokerProcess;
+import io.corduroy.harness.ClusterBuilder;
+import io.corduroy.harness.Servers;
 import io.corduroy.harness.Sizes;
 import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminVerb;
@@ -73,8 +74,9 @@ class BackupTest {
     @Test
     @Tag("full")
     void hasThePartitionsOfAllServersOfACluster() throws Exception {
-        try (Servers servers = Servers.onLoopback(
-                directory(), PARTITIONS, List.of(HEAP), "node.partitions=" + PARTITIONS, "delivery.grace-period=1s")) {
+        try (Servers servers = new ClusterBuilder(directory(), PARTITIONS)
+                .set("node.partitions=" + PARTITIONS, "delivery.grace-period=1s")
+                .processes(List.of(HEAP))) {
             servers.start();
             Await.until(
                     "each node leads a partition",

@@ -4,11 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.faults.cluster.Leaders;
-import io.corduroy.faults.cluster.Servers;
 import io.corduroy.harness.Await;
+import io.corduroy.harness.ClusterBuilder;
 import io.corduroy.harness.CommandProcess;
 import io.corduroy.harness.Delay;
 import io.corduroy.harness.DeliveryHistory;
+import io.corduroy.harness.Servers;
 import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminVerb;
 import jakarta.jms.Session;
@@ -36,8 +37,10 @@ class GrowingClusterTest {
         Path directory = Files.createTempDirectory(Path.of(System.getProperty("work.dir", "target")), "growing-");
         DeliveryHistory history = new DeliveryHistory();
         String queue = new QueuesByPartition(PARTITIONS).on(1, "moving");
-        try (Servers servers = Servers.onLoopback(
-                directory, 3, 1, List.of("-Xmx256m"), "node.partitions=" + PARTITIONS, "log.segment-size=8MiB")) {
+        try (Servers servers = new ClusterBuilder(directory, 4)
+                .founders(3)
+                .set("node.partitions=" + PARTITIONS, "log.segment-size=8MiB")
+                .processes(List.of("-Xmx256m"))) {
             for (int founder = 1; founder <= 3; founder++) {
                 servers.start(founder);
             }
@@ -83,8 +86,10 @@ class GrowingClusterTest {
         Path directory = Files.createTempDirectory(Path.of(System.getProperty("work.dir", "target")), "growing-");
         DeliveryHistory old = new DeliveryHistory();
         DeliveryHistory added = new DeliveryHistory();
-        try (Servers servers = Servers.onLoopback(
-                directory, 3, 2, List.of("-Xmx256m"), "node.partitions=" + PARTITIONS, "log.segment-size=8MiB")) {
+        try (Servers servers = new ClusterBuilder(directory, 5)
+                .founders(3)
+                .set("node.partitions=" + PARTITIONS, "log.segment-size=8MiB")
+                .processes(List.of("-Xmx256m"))) {
             for (int founder = 1; founder <= 3; founder++) {
                 servers.start(founder);
             }

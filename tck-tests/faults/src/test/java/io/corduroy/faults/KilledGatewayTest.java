@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.harness.Await;
 import io.corduroy.harness.BrokerProcess;
-import io.corduroy.harness.ListenerCluster;
+import io.corduroy.harness.ClusterBuilder;
+import io.corduroy.harness.Servers;
 import io.corduroy.transport.LocalPorts;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
@@ -49,8 +50,12 @@ class KilledGatewayTest {
     @Test
     @Tag("full")
     void inACluster(@TempDir Path directory) throws Exception {
-        try (ListenerCluster cluster = new ListenerCluster(directory, "openwire")) {
-            everyOrderArrives(cluster.urls(), cluster.node(1)::kill);
+        try (Servers cluster = new ClusterBuilder(directory, 3)
+                .set("node.partitions=3")
+                .listeners("openwire")
+                .processes()
+                .startTogether()) {
+            everyOrderArrives(cluster.layout().addresses("tcp://", "openwire"), cluster.node(1)::kill);
         }
     }
 

@@ -1,7 +1,9 @@
 package io.corduroy.faults;
 
-import io.corduroy.faults.cluster.Servers;
+import io.corduroy.faults.cluster.Leaders;
+import io.corduroy.harness.ClusterBuilder;
 import io.corduroy.harness.Delay;
+import io.corduroy.harness.Servers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -29,7 +31,8 @@ class LeaderKillLoopTest {
         Path directory = Files.createTempDirectory(Path.of(System.getProperty("work.dir", "target")), "leader-kills-");
         long seed = Long.getLong("seed", System.nanoTime());
 
-        try (Servers servers = Servers.onLoopback(directory, NODES, List.of("-Xmx256m"), "node.partitions=3")) {
+        try (Servers servers =
+                new ClusterBuilder(directory, NODES).set("node.partitions=3").processes(List.of("-Xmx256m"))) {
             new UnderFire(new MostlyLeaders(servers), seed).run(KILLS, directory);
         }
     }
@@ -48,7 +51,7 @@ class LeaderKillLoopTest {
 
         @Override
         public long killAndStart(Random random) throws Exception {
-            int victim = random.nextInt(4) == 0 ? 1 + random.nextInt(NODES) : servers.anyLeader(random);
+            int victim = random.nextInt(4) == 0 ? 1 + random.nextInt(NODES) : Leaders.any(servers, random);
             servers.kill(victim);
             if (random.nextBoolean()) { // else it is back before the others have noticed
                 Delay.forMs(random.nextInt(2_000));

@@ -3,7 +3,8 @@ package io.corduroy.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.client.CorduroyConnectionFactory;
-import io.corduroy.faults.cluster.Servers;
+import io.corduroy.harness.ClusterBuilder;
+import io.corduroy.harness.Servers;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.MetadataImage;
 import jakarta.jms.JMSContext;
@@ -34,14 +35,13 @@ class ReplacedDiskTest {
         Path directory = Files.createTempDirectory(Path.of(System.getProperty("work.dir", "target")), "replaced-disk-");
         List<String> sent = new ArrayList<>();
         List<String> received = new ArrayList<>();
-        try (Servers servers = Servers.onLoopback(
-                directory,
-                3,
-                List.of("-Xmx256m"),
-                "node.partitions=" + PARTITIONS,
-                "log.segment-size=8MiB",
-                "log.checkpoint-bytes=1MiB",
-                "cluster.keep-for-absent=0")) {
+        try (Servers servers = new ClusterBuilder(directory, 3)
+                .set(
+                        "node.partitions=" + PARTITIONS,
+                        "log.segment-size=8MiB",
+                        "log.checkpoint-bytes=1MiB",
+                        "cluster.keep-for-absent=0")
+                .processes(List.of("-Xmx256m"))) {
             servers.start();
             try (JMSContext context = new CorduroyConnectionFactory(servers.url()).createContext()) {
                 send(context, "before", sent);

@@ -10,7 +10,10 @@ import io.corduroy.client.AdminConnection;
 import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.faults.cluster.Leaders;
 import io.corduroy.harness.Await;
+import io.corduroy.harness.ClusterBuilder;
 import io.corduroy.harness.DeliveryHistory;
+import io.corduroy.harness.InProcessNodes;
+import io.corduroy.harness.InProcessNodes.Launcher;
 import io.corduroy.log.storage.FileStorage;
 import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminVerb;
@@ -20,7 +23,6 @@ import io.corduroy.server.Node;
 import io.corduroy.server.config.ConfigException;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.login.Authenticator;
-import io.corduroy.transport.LocalPorts;
 import jakarta.jms.Connection;
 import jakarta.jms.Destination;
 import jakarta.jms.JMSException;
@@ -32,13 +34,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
-import java.util.Objects;
 import java.util.Queue;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -56,17 +55,14 @@ class RollingUpgradeTest {
     private static final List<Integer> NODES = List.of(1, 2, 3);
     private static final int PARTITIONS = 3;
 
-    private final NavigableMap<Integer, Integer> clientPorts = new TreeMap<>();
-    private final NavigableMap<Integer, Integer> peerPorts = new TreeMap<>();
-    private final NavigableMap<Integer, Node> running = new TreeMap<>();
+    private final InProcessNodes<Node> nodes;
     private final Path directory;
 
     RollingUpgradeTest() throws IOException {
         directory = Files.createTempDirectory(Path.of(System.getProperty("work.dir", "target")), "upgrade-");
-        for (int node : NODES) {
-            clientPorts.put(node, LocalPorts.reserve());
-            peerPorts.put(node, LocalPorts.reserve(2));
-        }
+        nodes = new ClusterBuilder(directory, NODES.size())
+                .set("node.partitions=" + PARTITIONS, "log.segment-size=8MiB")
+                .inProcess(launcherOf(OLD));
     }
 
     private static Release release(int newest) {
@@ -74,38 +70,31 @@ class RollingUpgradeTest {
         return new Release(newest + ".0", versions, versions);
     }
 
-    private void start(int node, Release release, String data) throws IOException {
-        String nodes = peerPorts.entrySet().stream()
-                .map(peer -> peer.getKey() + "=127.0.0.1:" + peer.getValue())
-                .collect(Collectors.joining(","));
-        Path place = directory.resolve(data);
-        NodeConfig config = NodeConfig.defaults()
-                .with("node.id", Integer.toString(node), "test")
-                .with("node.data", place.toString(), "test")
-                .with("node.partitions", Integer.toString(PARTITIONS), "test")
-                .with("log.segment-size", "8MiB", "test")
-                .with("cluster.nodes", nodes, "test")
-                .with("listen.address", "127.0.0.1:" + clientPorts.get(node), "test");
-        Node started = Node.start(config, Authenticator.ANYBODY, FileStorage.open(place), release);
-        running.put(node, started);
-        started.listen();
-    }
-
-    private void stop(int node) {
-        Objects.requireNonNull(running.remove(node)).close();
+    private static Launcher<Node> launcherOf(Release release) {
+        return settings -> {
+            NodeConfig config = NodeConfig.defaults();
+            for (String setting : settings) {
+                config = config.withAssignment(setting);
+            }
+            Node node = Node.start(
+                    config,
+                    Authenticator.ANYBODY,
+                    FileStorage.open(config.dataDirectory().orElseThrow()),
+                    release);
+            node.listen();
+            return node;
+        };
     }
 
     @AfterEach
     void stopAll() {
-        running.values().forEach(Node::close);
+        nodes.close();
     }
 
     @Test
     @Timeout(value = 20, unit = TimeUnit.MINUTES)
     void applicationsNoticeNothingAndTheOldReleaseStaysOutInTheEnd() throws Exception {
-        for (int node : NODES) {
-            start(node, OLD, "node-" + node);
-        }
+        nodes.startAll();
         DeliveryHistory history = new DeliveryHistory();
         try (Workload work = new Workload(
                 new CorduroyConnectionFactory(url()), "orders", history, TimeUnit.MILLISECONDS.toNanos(5))) {
@@ -144,8 +133,7 @@ class RollingUpgradeTest {
     private void replace(int node, Release release) throws Exception {
         corduroy(AdminVerb.CLUSTER_DRAIN, "node", Integer.toString(node));
         Await.until("node " + node + " is drained", () -> isRelieved(node));
-        stop(node);
-        start(node, release, "node-" + node);
+        nodes.start(node, launcherOf(release));
         Await.until(
                 "every node sees the new release of node " + node,
                 () -> NODES.stream()
@@ -180,13 +168,13 @@ class RollingUpgradeTest {
     }
 
     private void refuseTheOldRelease() throws IOException {
-        stop(3);
-        assertThatThrownBy(() -> start(3, OLD, "node-3"))
+        nodes.stop(3);
+        assertThatThrownBy(() -> nodes.start(3))
                 .isInstanceOf(ConfigException.class)
                 .hasMessageContaining("a cluster that writes level 9, and this release, 8.0, reads level 1 to 8");
 
         try (Spoken spoken = new Spoken("io.corduroy.server.cluster.PeerLinks")) {
-            start(3, OLD, "another-3"); // which knows nothing of an upgrade
+            nodes.start(3, "node.data=" + directory.resolve("another-3")); // which knows nothing of an upgrade
             Await.until(
                     "node 3 is rejected twice",
                     () -> spoken.count("node 3 runs 8.0 and reads level 1 to 8, and the cluster writes level 9") >= 2);
@@ -203,12 +191,11 @@ class RollingUpgradeTest {
     }
 
     private String url() {
-        return "corduroy://"
-                + clientPorts.values().stream().map(port -> "127.0.0.1:" + port).collect(Collectors.joining(","));
+        return nodes.layout().url();
     }
 
     private String url(int node) {
-        return "corduroy://127.0.0.1:" + clientPorts.get(node);
+        return nodes.layout().url(node);
     }
 
     private List<Map<String, String>> corduroy(AdminVerb verb, String... arguments) throws JMSException {

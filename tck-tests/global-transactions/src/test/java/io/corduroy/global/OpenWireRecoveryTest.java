@@ -2,7 +2,8 @@ package io.corduroy.global;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.corduroy.harness.ListenerCluster;
+import io.corduroy.harness.ClusterBuilder;
+import io.corduroy.harness.Servers;
 import io.corduroy.transport.LocalPorts;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
@@ -50,8 +51,12 @@ class OpenWireRecoveryTest {
 
     @Test
     void recoversThroughAnotherNode(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws Exception {
-        try (ListenerCluster cluster = new ListenerCluster(directory, "openwire")) {
-            crashAndRecover(directory, cluster.urls());
+        try (Servers cluster = new ClusterBuilder(directory, 3)
+                .set("node.partitions=3")
+                .listeners("openwire")
+                .processes()
+                .startTogether()) {
+            crashAndRecover(directory, cluster.layout().addresses("tcp://", "openwire"));
         }
     }
 

@@ -1,4 +1,4 @@
-/** Support for tests with real processes: a broker in a child process that can be killed, and a delivery history. */
+/** Support for tests of real servers: clusters, child processes, a TCP proxy, raw clients and a delivery history. */
 @NullMarked
 package io.corduroy.harness;
 

@@ -4,27 +4,24 @@ import io.corduroy.client.AdminConnection;
 import io.corduroy.client.CorduroyXAConnectionFactory;
 import io.corduroy.harness.Await;
 import io.corduroy.harness.BrokerProcess;
+import io.corduroy.harness.ClusterBuilder;
+import io.corduroy.harness.Servers;
 import io.corduroy.model.History.Layout;
 import io.corduroy.model.History.Redelivery;
 import io.corduroy.protocol.AdminVerb;
-import io.corduroy.transport.LocalPorts;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.StringJoiner;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Corduroy servers in child processes. Clients have default settings, but their close waits out a restart. */
 final class Corduroy implements Provider {
-    private final List<BrokerProcess> nodes = new ArrayList<>();
+    private final Servers nodes;
     private final Map<String, CorduroyXAConnectionFactory> factories = new ConcurrentHashMap<>();
     private final AtomicLong elections = new AtomicLong();
     private final AtomicLong dismissals = new AtomicLong();
@@ -56,35 +53,23 @@ final class Corduroy implements Provider {
         this.partitions = partitions;
         int nodeCount = ownSettings.size();
         List<String> jvm = List.of("-XX:TieredStopAtLevel=" + (longLived ? 4 : 1), "-XX:+UseSerialGC", "-Xmx768m");
-        StringJoiner peers = new StringJoiner(",");
-        for (int id = 1; id <= nodeCount; id++) {
-            peers.add(id + "=127.0.0.1:" + LocalPorts.reserve(2));
+        nodes = new ClusterBuilder(directory, nodeCount)
+                .set(
+                        "node.partitions=" + partitions,
+                        "destinations.defaults.max-deliveries=unlimited",
+                        "destinations.defaults.redelivery-backoff=1.0",
+                        "delivery.grace-period=30s") // on a busy machine, too, every client is back in time
+                .setEach(id -> ownSettings.get(id - 1))
+                .processes(jvm);
+        for (int id = 1; nodeCount > 1 && id <= nodeCount; id++) {
+            nodes.node(id).onOutput(this::count);
         }
-        StringJoiner addresses = new StringJoiner(",", "corduroy://", "?closeTimeoutMs=" + Driver.TIMEOUT_MS);
-        for (int id = 1; id <= nodeCount; id++) {
-            List<String> settings = new ArrayList<>(List.of(
-                    "node.id=" + id,
-                    "node.partitions=" + partitions,
-                    "destinations.defaults.max-deliveries=unlimited",
-                    "destinations.defaults.redelivery-backoff=1.0",
-                    "delivery.grace-period=30s")); // on a busy machine, too, every client is back in time
-            settings.addAll(ownSettings.get(id - 1));
-            if (nodeCount > 1) {
-                settings.add("cluster.nodes=" + peers);
-            }
-            List<String> options = settings.stream().map("--set="::concat).toList();
-            nodes.add(new BrokerProcess(directory.resolve("node" + id), jvm, options));
-            if (nodeCount > 1) {
-                nodes.get(id - 1).onOutput(this::count);
-            }
-            addresses.add(nodes.get(id - 1).url().substring("corduroy://".length()));
-        }
-        url = addresses.toString();
+        url = nodes.url() + "?closeTimeoutMs=" + Driver.TIMEOUT_MS;
         try {
             startMissing();
             admin = (AdminConnection) new CorduroyXAConnectionFactory(url + "&connectAttempts=100").createConnection();
         } catch (JMSException | RuntimeException e) {
-            nodes.forEach(BrokerProcess::close);
+            nodes.close();
             throw e;
         }
     }
@@ -95,20 +80,8 @@ final class Corduroy implements Provider {
     }
 
     /** Starts the nodes that do not run, all at once, because a new cluster waits for all. */
-    void startMissing() {
-        CompletableFuture.allOf(nodes.stream()
-                        .filter(node -> !node.isRunning())
-                        .map(node -> CompletableFuture.runAsync(() -> start(node), task -> new Thread(task).start()))
-                        .toArray(CompletableFuture<?>[]::new))
-                .join();
-    }
-
-    private static void start(BrokerProcess node) {
-        try {
-            node.start();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+    void startMissing() throws IOException, InterruptedException {
+        nodes.startTogether();
     }
 
     /** Stops or kills a node. A single server starts again at once; a cluster goes on without the node. */
@@ -121,13 +94,13 @@ final class Corduroy implements Provider {
 
             @Override
             public void inject() throws IOException, InterruptedException {
-                BrokerProcess victim = nodes.get(round % nodes.size());
+                BrokerProcess victim = nodes.node(1 + round % nodes.layout().size());
                 if (crash) {
                     victim.kill();
                 } else {
                     victim.terminate(Driver.TIMEOUT_MS);
                 }
-                if (nodes.size() == 1) {
+                if (nodes.layout().size() == 1) {
                     victim.start();
                 }
             }
@@ -142,7 +115,7 @@ final class Corduroy implements Provider {
             create(AdminVerb.CLUSTER_DRAIN, Map.of("node", number));
             Await.until("node " + node + " leads no partition", () -> !leads(number));
             if (stops) {
-                nodes.get(node - 1).terminate(Driver.TIMEOUT_MS);
+                nodes.node(node).terminate(Driver.TIMEOUT_MS);
             } else {
                 Await.until("node " + node + " has sent its clients away", () -> dismissals.get() > before);
             }
@@ -269,7 +242,7 @@ final class Corduroy implements Provider {
         } catch (JMSException e) {
             throw new IllegalStateException("the administration connection does not close", e);
         } finally {
-            nodes.forEach(BrokerProcess::close);
+            nodes.close();
         }
     }
 }

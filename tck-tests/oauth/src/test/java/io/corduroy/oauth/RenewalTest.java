@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.corduroy.cli.InProcessCommand;
 import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.harness.Await;
+import io.corduroy.harness.ClusterBuilder;
 import io.corduroy.transport.LocalPorts;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
@@ -192,12 +193,10 @@ class RenewalTest extends OAuthFixture {
     @Test
     @Tag("full")
     void everyLinkOfAClusterIsRenewed() throws Exception {
-        int port = LocalPorts.reserve(6);
-        String nodes = "cluster.nodes=1=127.0.0.1:%d,2=127.0.0.1:%d,3=127.0.0.1:%d".formatted(port, port + 2, port + 4);
+        ClusterBuilder cluster = new ClusterBuilder(directory, 3).set("node.partitions=3");
         List<Server> servers = new ArrayList<>();
         for (int id = 1; id <= 3; id++) {
-            servers.add(
-                    server(nodes, "node.id=" + id, "node.partitions=3", "node.data=" + directory.resolve("node" + id)));
+            servers.add(server(cluster.settings(id)));
         }
         provider.lifetimeS = 1;
         Connection connection = connect(servers.get(0).url() + provider.clientOptions() + "&connectAttempts=-1");

@@ -5,8 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.harness.Await;
-import io.corduroy.harness.BrokerProcess;
-import io.corduroy.transport.LocalPorts;
+import io.corduroy.harness.ClusterBuilder;
+import io.corduroy.harness.ClusterBuilder.Place;
+import io.corduroy.harness.Servers;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
@@ -25,7 +26,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -59,7 +59,6 @@ class DiskFullRecoveryTest {
     private static final List<String> QUEUES = List.of("a", "b", "c", "d", "e", "f");
 
     private final List<SmallDisk> disks = new ArrayList<>();
-    private final List<BrokerProcess> servers = new ArrayList<>();
     private final List<String> kafkaAddresses = new ArrayList<>();
     private final Map<String, Set<Integer>> confirmed = new ConcurrentHashMap<>();
     private final AtomicInteger numbers = new AtomicInteger();
@@ -68,7 +67,6 @@ class DiskFullRecoveryTest {
     @AfterEach
     void stop() throws IOException {
         threads.shutdownNow();
-        servers.forEach(BrokerProcess::close);
         for (SmallDisk disk : disks) {
             disk.close();
         }
@@ -95,12 +93,21 @@ class DiskFullRecoveryTest {
     }
 
     private void run(int nodes, int partitions) throws Exception {
-        install(nodes, partitions);
-        inParallel(nodes, node -> servers.get(node).start());
-        ConnectionFactory factory = new CorduroyConnectionFactory("corduroy://"
-                + servers.stream()
-                        .map(each -> each.url().replace("corduroy://", ""))
-                        .collect(Collectors.joining(",")));
+        for (int node = 1; node <= nodes; node++) {
+            disks.add(SmallDisk.mount(100 + 170 * partitions + 30 * node)); // they do not fill up together
+        }
+        ClusterBuilder cluster = new ClusterBuilder(
+                        nodes, node -> Place.onLoopback(List.of(), disks.get(node - 1).directory))
+                .set("node.partitions=" + partitions)
+                .listeners("kafka");
+        kafkaAddresses.addAll(cluster.addresses("", "kafka"));
+        try (Servers servers = cluster.processes(List.of("-Xmx512m", "-XX:TieredStopAtLevel=1"))) {
+            fillAndRecover(servers.startTogether());
+        }
+    }
+
+    private void fillAndRecover(Servers servers) throws Exception {
+        ConnectionFactory factory = new CorduroyConnectionFactory(servers.url());
         produceUnread();
         fill(factory);
         for (SmallDisk disk : disks) {
@@ -108,8 +115,8 @@ class DiskFullRecoveryTest {
         }
         inParallel(THREADS, thread -> retryAndCommit(factory, thread));
         say("made %d retries and as many commits", RETRIES);
-        inParallel(nodes, node -> servers.get(node).kill());
-        inParallel(nodes, node -> servers.get(node).start());
+        inParallel(disks.size(), index -> servers.node(index + 1).kill());
+        servers.startTogether();
 
         try (JMSContext context = factory.createContext()) {
             for (String queue : QUEUES) {
@@ -126,26 +133,6 @@ class DiskFullRecoveryTest {
             drain(context, "parked");
         }
         assertUnreadAndOffsetsAreThere();
-    }
-
-    private void install(int nodes, int partitions) throws IOException {
-        String members = IntStream.rangeClosed(1, nodes)
-                .mapToObj(node -> node + "=127.0.0.1:" + LocalPorts.reserve(2))
-                .collect(Collectors.joining(","));
-        for (int node = 1; node <= nodes; node++) {
-            SmallDisk disk = SmallDisk.mount(100 + 170 * partitions + 30 * node); // they do not fill up together
-            disks.add(disk);
-            kafkaAddresses.add("127.0.0.1:" + LocalPorts.reserve());
-            List<String> options = new ArrayList<>(List.of(
-                    "--set",
-                    "node.partitions=" + partitions,
-                    "--set",
-                    "kafka.address=" + kafkaAddresses.get(node - 1)));
-            if (nodes > 1) {
-                options.addAll(List.of("--set", "node.id=" + node, "--set", "cluster.nodes=" + members));
-            }
-            servers.add(new BrokerProcess(disk.directory, List.of("-Xmx512m", "-XX:TieredStopAtLevel=1"), options));
-        }
     }
 
     private interface Step {

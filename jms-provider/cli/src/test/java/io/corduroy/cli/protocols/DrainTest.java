@@ -2,11 +2,12 @@ package io.corduroy.cli.protocols;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.cli.TestNodes;
 import io.corduroy.harness.Await;
+import io.corduroy.harness.ClusterBuilder;
+import io.corduroy.harness.InProcessNodes;
 import io.corduroy.harness.StompClient;
 import io.corduroy.server.Node;
-import io.corduroy.server.config.NodeConfig;
-import io.corduroy.transport.LocalPorts;
 import jakarta.jms.Connection;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSException;
@@ -41,7 +42,6 @@ class DrainTest {
 
     private final HttpClient http = HttpClient.newHttpClient();
     private final Deque<AutoCloseable> open = new ArrayDeque<>();
-    private final int peerPort = LocalPorts.reserve(4);
 
     @TempDir
     Path directory;
@@ -55,8 +55,13 @@ class DrainTest {
 
     @Test
     void clientsMoveWithTheirPrefetchFlaggedAndOnlyTheTrafficCheckFails() throws Exception {
-        Node first = start(1);
-        Node second = start(2);
+        InProcessNodes<Node> nodes = new ClusterBuilder(directory, 2)
+                .set("node.partitions=2", "log.segment-size=8MiB")
+                .listeners("http", "openwire", "amqp", "stomp", "artemis")
+                .inProcess(TestNodes::start);
+        open.push(nodes);
+        Node first = nodes.start(1);
+        Node second = nodes.start(2);
         Await.until("both are ready", () -> status(first, "traffic") == 200 && status(second, "traffic") == 200);
         String openWire = "failover:(tcp://%s,tcp://%s)?randomize=false"
                 .formatted(
@@ -96,22 +101,6 @@ class DrainTest {
         drain(second, 1, true);
 
         Await.until("it asks for traffic", () -> status(first, "traffic") == 200);
-    }
-
-    private Node start(int id) throws IOException {
-        NodeConfig config = NodeConfig.defaults()
-                .withAssignment("node.id=" + id)
-                .withAssignment("node.partitions=2")
-                .withAssignment("node.data=" + directory.resolve("node-" + id))
-                .withAssignment("log.segment-size=8MiB")
-                .withAssignment("cluster.nodes=1=127.0.0.1:%d,2=127.0.0.1:%d".formatted(peerPort, peerPort + 2));
-        for (String port : List.of("listen", "http", "openwire", "amqp", "stomp", "artemis")) {
-            config = config.withAssignment(port + ".address=127.0.0.1:0");
-        }
-        Node node = Node.start(config);
-        open.push(node);
-        node.listen();
-        return node;
     }
 
     private StompClient stomp(Node node) throws IOException {

@@ -2,15 +2,15 @@ package io.corduroy.cli.protocols;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.cli.TestNodes;
 import io.corduroy.harness.AmqpClient;
 import io.corduroy.harness.Await;
+import io.corduroy.harness.ClusterBuilder;
 import io.corduroy.harness.OpenWireClient;
 import io.corduroy.harness.Program;
 import io.corduroy.harness.StompClient;
 import io.corduroy.harness.Tools;
 import io.corduroy.server.Node;
-import io.corduroy.server.config.NodeConfig;
-import io.corduroy.transport.LocalPorts;
 import jakarta.jms.DeliveryMode;
 import jakarta.jms.MessageConsumer;
 import jakarta.jms.MessageProducer;
@@ -280,19 +280,10 @@ class MissedMessagesTest {
     }
 
     private void startCluster(Path directory) throws Exception {
-        int port = LocalPorts.reserve(6);
-        NodeConfig config = NodeConfig.defaults()
-                .withAssignment("cluster.nodes=1=127.0.0.1:%d,2=127.0.0.1:%d,3=127.0.0.1:%d"
-                        .formatted(port, port + 2, port + 4))
-                .withAssignment("node.partitions=1")
-                .withAssignment("listen.address=127.0.0.1:0")
-                .withAssignment("amqp.address=127.0.0.1:0")
-                .withAssignment("openwire.address=127.0.0.1:0")
-                .withAssignment("stomp.address=127.0.0.1:0");
-        for (int id = 1; id <= 3; id++) {
-            nodes.add(Node.start(config.withAssignment("node.id=" + id)
-                    .withAssignment("node.data=" + directory.resolve("node-" + id))));
-            nodes.get(id - 1).listen();
+        ClusterBuilder cluster =
+                new ClusterBuilder(directory, 3).set("node.partitions=1").listeners("amqp", "openwire", "stomp");
+        for (int id = 1; id <= cluster.size(); id++) {
+            nodes.add(TestNodes.start(cluster.settings(id)));
         }
         Await.until(
                 "the preferred replica leads",

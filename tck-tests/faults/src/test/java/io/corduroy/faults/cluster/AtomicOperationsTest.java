@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.faults.cluster.OperationCases.Case;
 import io.corduroy.harness.Await;
+import io.corduroy.harness.ClusterBuilder;
 import io.corduroy.harness.Delay;
+import io.corduroy.harness.Servers;
 import io.corduroy.harness.Sizes;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.ErrorCode;
@@ -85,14 +87,10 @@ class AtomicOperationsTest {
         for (int node = 1; node <= NODES; node++) {
             kafkaAddresses.add("127.0.0.1:" + LocalPorts.reserve());
         }
-        try (Servers servers = Servers.onLoopback(
-                directory,
-                NODES,
-                List.of("-Xmx256m", "-XX:TieredStopAtLevel=1"),
-                node -> List.of(
-                        "node.partitions=6",
-                        "log.segment-size=8MiB",
-                        "kafka.address=" + kafkaAddresses.get(node - 1)))) {
+        try (Servers servers = new ClusterBuilder(directory, NODES)
+                .setEach(node -> List.of(
+                        "node.partitions=6", "log.segment-size=8MiB", "kafka.address=" + kafkaAddresses.get(node - 1)))
+                .processes(List.of("-Xmx256m", "-XX:TieredStopAtLevel=1"))) {
             servers.start();
             List<Outcome> outcomes = new ArrayList<>();
             for (int round = 0;
@@ -147,10 +145,10 @@ class AtomicOperationsTest {
         responded.await();
         int victim = 1 + random.nextInt(NODES);
         if (pause) {
-            servers.signal(victim, "STOP");
+            servers.node(victim).signal("STOP");
             faults.incrementAndGet();
             Delay.forMs(PAUSE_MS);
-            servers.signal(victim, "CONT");
+            servers.node(victim).signal("CONT");
         } else {
             servers.kill(victim);
             faults.incrementAndGet();

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.corduroy.client.AdminConnection;
 import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.harness.Await;
+import io.corduroy.harness.ClusterBuilder;
 import io.corduroy.harness.Delay;
+import io.corduroy.harness.Servers;
 import io.corduroy.protocol.AdminVerb;
 import jakarta.jms.CompletionListener;
 import jakarta.jms.JMSConsumer;
@@ -42,7 +44,8 @@ class BlockedAcrossFailoverTest {
 
     @Test
     void theBacklogStaysAtTheLimitAndNothingIsLost(@TempDir Path directory) throws Exception {
-        try (Servers servers = Servers.onLoopback(directory, 3, List.of("-Xmx256m"), "node.partitions=1")) {
+        try (Servers servers =
+                new ClusterBuilder(directory, 3).set("node.partitions=1").processes(List.of("-Xmx256m"))) {
             servers.start();
             CorduroyConnectionFactory factory = new CorduroyConnectionFactory(servers.url());
             try (AdminConnection admin = (AdminConnection) factory.createConnection();
@@ -61,7 +64,7 @@ class BlockedAcrossFailoverTest {
                 for (int round = 0; round < ROUNDS; round++) {
                     awaitBlocked(admin);
                     receive(consumer, PER_ROUND / 4, admin);
-                    int leader = servers.anyLeader(new Random(round));
+                    int leader = Leaders.any(servers, new Random(round));
                     if (round % 2 == 0) {
                         servers.kill(leader);
                     } else {

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.harness.Await;
+import io.corduroy.harness.ClusterBuilder;
 import io.corduroy.harness.Delay;
+import io.corduroy.harness.Servers;
 import io.corduroy.protocol.AdminVerb;
 import jakarta.jms.CompletionListener;
 import jakarta.jms.Connection;
@@ -54,7 +56,9 @@ class DispatchWithoutElectionTest {
 
     @BeforeEach
     void start(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws Exception {
-        servers = Servers.onLoopback(directory, WatchedCluster.NODES.size(), JVM_OPTIONS, "node.partitions=3");
+        servers = new ClusterBuilder(directory, WatchedCluster.NODES.size())
+                .set("node.partitions=3")
+                .processes(JVM_OPTIONS);
         servers.start();
         WatchedCluster.awaitHealthy(servers.urls());
         Await.until("the preferred replicas lead, so that no handover is due", () -> {
@@ -72,7 +76,7 @@ class DispatchWithoutElectionTest {
         try (Servers stopped = servers) {
             connection.close();
             assertThat(leaderships())
-                    .as("logs in %s", stopped.log(1).getParent())
+                    .as("logs in %s", stopped.node(1).log().getParent())
                     .containsExactlyElementsOf(leaderships);
         }
     }
@@ -81,7 +85,7 @@ class DispatchWithoutElectionTest {
     private List<String> leaderships() throws IOException {
         List<String> all = new ArrayList<>();
         for (int node : WatchedCluster.NODES) {
-            all.addAll(Files.readAllLines(servers.log(node)).stream()
+            all.addAll(Files.readAllLines(servers.node(node).log()).stream()
                     .filter(line -> line.contains("leading: partition="))
                     .toList());
         }

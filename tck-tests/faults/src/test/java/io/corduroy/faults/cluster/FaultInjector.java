@@ -4,11 +4,11 @@ import static io.corduroy.faults.cluster.Round.SAFE;
 import static io.corduroy.faults.cluster.Round.STRANDED;
 
 import io.corduroy.faults.ClientProcess;
-import io.corduroy.faults.cluster.Servers.Place;
 import io.corduroy.faults.diary.HistoryCheck;
 import io.corduroy.faults.diary.Work;
 import io.corduroy.harness.Await;
 import io.corduroy.harness.Delay;
+import io.corduroy.harness.Servers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,8 +25,6 @@ import java.util.stream.Stream;
  * <p>Hosts are the nodes by their numbers, then that of the applications that are never cut off, then that of those that are cut off together with a node.
  */
 final class FaultInjector implements AutoCloseable {
-    private static final int CLIENT_PORT = 9750;
-    private static final int PEER_PORT = 9760;
     private static final int DISK_MIB = 512;
     private static final int GROWTHS_UNDER_FAULTS = 2;
     private static final long TIMEOUT_MS = 90_000;
@@ -40,7 +38,6 @@ final class FaultInjector implements AutoCloseable {
     private final Random random;
     private final int nodes;
     private final Net net;
-    private final List<Place> places = new ArrayList<>();
     private final List<FragileDisk> disks = new ArrayList<>();
     private final List<BadWays> badWays = new ArrayList<>();
     private final Servers servers;
@@ -58,12 +55,9 @@ final class FaultInjector implements AutoCloseable {
         this.nodes = nodes;
         this.partitions = partitions;
         net = new Net(nodes + 2);
-        for (int node = 1; node <= nodes; node++) {
-            Path data = directory.resolve("node-" + node);
-            places.add(new Place(net.enter(node), net.address(node), CLIENT_PORT, PEER_PORT, data));
-        }
-        servers = new Servers(
-                places, List.of("-Xmx256m"), List.of("log.segment-size=8MiB", "node.partitions=" + partitions));
+        servers = net.cluster(directory, nodes)
+                .set("log.segment-size=8MiB", "node.partitions=" + partitions)
+                .processes(List.of("-Xmx256m"));
         safe = applications(SAFE, nodes + 1);
         stranded = applications(STRANDED, nodes + 2);
     }
@@ -85,8 +79,8 @@ final class FaultInjector implements AutoCloseable {
      */
     void begin(boolean withDisks) throws IOException {
         if (withDisks) {
-            for (Place place : places) {
-                disks.add(new FragileDisk(place.data(), DISK_MIB));
+            for (int node = 1; node <= nodes; node++) {
+                disks.add(new FragileDisk(servers.layout().data(node), DISK_MIB));
             }
         }
         servers.start();
@@ -160,7 +154,7 @@ final class FaultInjector implements AutoCloseable {
             }
             case STOPPED -> {
                 strand(victim);
-                servers.signal(victim, "STOP");
+                servers.node(victim).signal("STOP");
             }
             case SPLIT -> {
                 strand(victim);
@@ -182,7 +176,7 @@ final class FaultInjector implements AutoCloseable {
             case LOSSY -> disturb(victim, BadWays.Kind.LOSSY);
             case DISK_FULL -> disks.get(victim - 1).fill();
             case DISK_FAILED -> {
-                servers.expectExit(victim);
+                servers.node(victim).expectExit();
                 disks.get(victim - 1).fail();
             }
         }
@@ -194,7 +188,7 @@ final class FaultInjector implements AutoCloseable {
             case KILLED, RESTARTED -> servers.start(victim);
             case ALL_KILLED -> servers.start();
             case STOPPED -> {
-                servers.signal(victim, "CONT");
+                servers.node(victim).signal("CONT");
                 Delay.forMs(ALONE_MS);
             }
             case SPLIT, ISOLATED, MUTE, DEAF -> {}

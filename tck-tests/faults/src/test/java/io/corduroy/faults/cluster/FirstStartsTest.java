@@ -1,6 +1,8 @@
 package io.corduroy.faults.cluster;
 
+import io.corduroy.harness.ClusterBuilder;
 import io.corduroy.harness.Delay;
+import io.corduroy.harness.Servers;
 import io.corduroy.harness.Sizes;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,11 +36,10 @@ class FirstStartsTest {
     }
 
     private static void start(Path directory, long seed) throws Exception {
-        try (Servers servers = Servers.onLoopback(
-                directory,
-                NODES.size(),
-                WatchedCluster.JVM_OPTIONS,
-                node -> List.of("node.partitions=3", "log.segment-size=8MiB", "node.zone=" + ZONES.get(node - 1)))) {
+        try (Servers servers = new ClusterBuilder(directory, NODES.size())
+                .setEach(node ->
+                        List.of("node.partitions=3", "log.segment-size=8MiB", "node.zone=" + ZONES.get(node - 1)))
+                .processes()) {
             new Together(NODES, node -> live(servers, node, new SplittableRandom(seed * NODES.size() + node))).await();
             long calmNs = System.nanoTime();
 
@@ -55,15 +56,15 @@ class FirstStartsTest {
         Delay.forMs(random.nextInt(3_000));
         if (random.nextInt(6) == 0) {
             System.out.println("node " + node + " is killed while it starts");
-            servers.startAndKill(node, random.nextInt(500, 4_000));
+            servers.node(node).startAndKill(random.nextInt(500, 4_000));
         }
         servers.start(node);
         Delay.forMs(random.nextInt(2_000));
         if (random.nextInt(3) == 0) {
             System.out.println("node " + node + " is paused");
-            servers.signal(node, "STOP");
+            servers.node(node).signal("STOP");
             Delay.forMs(random.nextInt(500, 7_000));
-            servers.signal(node, "CONT");
+            servers.node(node).signal("CONT");
         }
         if (random.nextInt(5) == 0) {
             System.out.println("node " + node + " is killed");

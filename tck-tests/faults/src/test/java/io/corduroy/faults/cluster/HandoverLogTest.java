@@ -3,6 +3,8 @@ package io.corduroy.faults.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.harness.Await;
+import io.corduroy.harness.ClusterBuilder;
+import io.corduroy.harness.Servers;
 import io.corduroy.protocol.AdminVerb;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,14 +26,10 @@ class HandoverLogTest {
     @Test
     void plannedChangesLogNoWarningsAndADecommissionedNodeExplainsItself() throws Exception {
         Path directory = Files.createTempDirectory(Files.createDirectories(Path.of("target")), "handover-");
-        try (Servers servers = Servers.onLoopback(
-                directory,
-                NODES - 1,
-                1,
-                List.of("-Xmx256m", "-XX:TieredStopAtLevel=1"),
-                "node.partitions=3",
-                "log.segment-size=8MiB",
-                "cluster.secret=a-secret-of-this-test")) {
+        try (Servers servers = new ClusterBuilder(directory, NODES)
+                .founders(NODES - 1)
+                .set("node.partitions=3", "log.segment-size=8MiB", "cluster.secret=a-secret-of-this-test")
+                .processes(List.of("-Xmx256m", "-XX:TieredStopAtLevel=1"))) {
             for (int node = 1; node < NODES; node++) {
                 servers.start(node);
             }
@@ -74,7 +72,7 @@ class HandoverLogTest {
     private static List<String> warnings(Servers servers, int nodes) throws IOException {
         List<String> lines = new ArrayList<>();
         for (int node = 1; node <= nodes; node++) {
-            lines.addAll(Files.readAllLines(servers.log(node)));
+            lines.addAll(Files.readAllLines(servers.node(node).log()));
         }
         lines.removeIf(line -> !line.matches(".*\\b(WARN|ERROR)\\b.*") || line.contains("authentication is off"));
         return lines;

@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.corduroy.client.AdminConnection;
 import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.harness.Await;
+import io.corduroy.harness.ClusterBuilder;
+import io.corduroy.harness.ClusterBuilder.Place;
 import io.corduroy.harness.Delay;
+import io.corduroy.harness.Servers;
 import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminVerb;
@@ -14,7 +17,6 @@ import jakarta.jms.JMSException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -65,8 +67,10 @@ class JoiningTest {
     void applicationsHardlyNoticeThatANodeCopiesABacklog() throws Exception {
         Path directory = Files.createTempDirectory(Path.of(System.getProperty("work.dir", "target")), "joining-");
         List<String> memory = List.of("-Xmx" + HEAP_MIB + "m", "-XX:MaxDirectMemorySize=" + DIRECT_MIB + "m");
-        try (Servers servers =
-                new Servers(places(directory), FOUNDERS, memory, node -> List.of("cluster.copy-rate=" + RATE))) {
+        try (Servers servers = new ClusterBuilder(COMER, node -> place(directory, node))
+                .founders(FOUNDERS)
+                .set("cluster.copy-rate=" + RATE)
+                .processes(memory)) {
             servers.start();
             await(
                     "the fourth node is present",
@@ -93,14 +97,9 @@ class JoiningTest {
      * A real new node has its own machine. Here it would take the processors from the quorum and the applications while
      * it writes and verifies its copy, so a timed run gives it the lowest priority.
      */
-    private static List<Servers.Place> places(Path directory) throws IOException {
-        List<Servers.Place> places = new ArrayList<>(Servers.loopbackPlaces(directory, COMER));
-        if (JUDGE_TIMES) {
-            Servers.Place comer = places.remove(COMER - 1);
-            places.add(new Servers.Place(
-                    List.of("nice", "-n", "19"), comer.host(), comer.clientPort(), comer.peerPort(), comer.data()));
-        }
-        return places;
+    private static Place place(Path directory, int node) {
+        List<String> priority = JUDGE_TIMES && node == COMER ? List.of("nice", "-n", "19") : List.of();
+        return Place.onLoopback(priority, directory.resolve("node-" + node));
     }
 
     private static void copy(Servers servers, SteadyLoad load) throws JMSException {

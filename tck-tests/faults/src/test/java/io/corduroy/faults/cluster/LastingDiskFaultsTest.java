@@ -180,7 +180,7 @@ class LastingDiskFaultsTest {
             case SLOW -> cluster.fsync(victim).delay(4_000);
             case FULL -> disks.get(victim - 1).fill();
             case READ_ONLY -> {
-                cluster.servers.expectExit(victim);
+                cluster.servers.node(victim).expectExit();
                 disks.get(victim - 1).fail();
             }
         }

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 
 import io.corduroy.faults.ClientProcess;
+import io.corduroy.harness.Servers;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -103,12 +103,9 @@ class LastingLinkFaultsTest {
     }
 
     private static Servers servers(Net net) throws IOException {
-        Path directory = WatchedCluster.newDirectory();
-        List<Servers.Place> places = WatchedCluster.NODES.stream()
-                .map(node -> new Servers.Place(
-                        net.enter(node), net.address(node), 9750, 9760, directory.resolve("node-" + node)))
-                .toList();
-        return new Servers(places, WatchedCluster.JVM_OPTIONS, List.of("node.partitions=3", "log.segment-size=8MiB"));
+        return net.cluster(WatchedCluster.newDirectory(), WatchedCluster.NODES.size())
+                .set("node.partitions=3", "log.segment-size=8MiB")
+                .processes();
     }
 
     private static ClientProcess client(Net net, Servers servers) throws IOException {

@@ -2,6 +2,7 @@ package io.corduroy.faults.cluster;
 
 import io.corduroy.client.AdminConnection;
 import io.corduroy.client.CorduroyConnectionFactory;
+import io.corduroy.harness.Servers;
 import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminVerb;
 import jakarta.jms.Connection;
@@ -9,6 +10,7 @@ import jakarta.jms.JMSException;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Random;
 import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,6 +26,14 @@ public final class Leaders {
     /** The numbers of those that lead anything, ascending. */
     static List<Integer> among(List<String> urls) {
         return byPartition(urls).values().stream().distinct().sorted().toList();
+    }
+
+    /** A random node that leads a partition, or any node if there is no leader. */
+    public static int any(Servers servers, Random random) {
+        List<Integer> leaders = among(servers.urls());
+        return leaders.isEmpty()
+                ? 1 + random.nextInt(servers.layout().size())
+                : leaders.get(random.nextInt(leaders.size()));
     }
 
     /** The leader of each partition that has one; empty if no node responds. */

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.corduroy.client.AdminConnection;
 import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.harness.Await;
+import io.corduroy.harness.ClusterBuilder;
 import io.corduroy.harness.Delay;
+import io.corduroy.harness.Servers;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.server.login.PasswordHash;
 import io.corduroy.server.login.Users;
@@ -127,15 +129,13 @@ class ManyUsersTest {
         Path file = directory.resolve("users");
         users.write(file);
         Path logging = Files.writeString(directory.resolve("logback.xml"), LOGGING);
-        return Servers.onLoopback(
-                directory,
-                NODES,
-                List.of("-Xmx512m", "-Dlogback.configurationFile=" + logging),
-                node -> List.of(
+        return new ClusterBuilder(directory, NODES)
+                .setEach(node -> List.of(
                         "node.partitions=3",
                         "log.segment-size=8MiB",
                         "login.users=" + file,
-                        "openwire.address=" + openWireAddresses.get(node - 1)));
+                        "openwire.address=" + openWireAddresses.get(node - 1)))
+                .processes(List.of("-Xmx512m", "-Dlogback.configurationFile=" + logging));
     }
 
     private List<Session> open(ConnectionFactory factory, String prefix, boolean transacted) throws Exception {
@@ -214,7 +214,7 @@ class ManyUsersTest {
     private static long hashes(Servers servers, String prefix) throws IOException {
         long count = 0;
         for (int node = 1; node <= NODES; node++) {
-            count += Files.readString(servers.log(node))
+            count += Files.readString(servers.node(node).log())
                     .lines()
                     .filter(line -> line.contains("hashing the password of " + prefix))
                     .count();

@@ -1,7 +1,10 @@
 package io.corduroy.faults.cluster;
 
 import io.corduroy.harness.Await;
+import io.corduroy.harness.ClusterBuilder;
+import io.corduroy.harness.ClusterBuilder.Place;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -81,6 +84,14 @@ final class Net implements AutoCloseable {
 
     String name(int host) {
         return prefix + host;
+    }
+
+    /** Lays out a cluster on the first hosts. Its addresses are not loopback, so it needs a secret and a login rule. */
+    ClusterBuilder cluster(Path directory, int size) {
+        return new ClusterBuilder(
+                        size,
+                        node -> new Place(enter(node), address(node), 9750, 9760, directory.resolve("node-" + node)))
+                .set("login.anonymous=true", "cluster.secret=" + "0".repeat(16));
     }
 
     String address(int host) {

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.harness.Await;
+import io.corduroy.harness.ClusterBuilder;
+import io.corduroy.harness.Servers;
 import io.corduroy.harness.Sizes;
 import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
@@ -28,8 +30,9 @@ class OrderAcrossFailoverTest {
 
     @Test
     void orderHoldsAndAPlannedStopFlagsNothing(@TempDir Path directory) throws Exception {
-        try (Servers servers =
-                Servers.onLoopback(directory, 3, List.of("-Xmx256m"), "node.partitions=1", "log.segment-size=8MiB")) {
+        try (Servers servers = new ClusterBuilder(directory, 3)
+                .set("node.partitions=1", "log.segment-size=8MiB")
+                .processes(List.of("-Xmx256m"))) {
             servers.start();
             try (JMSContext context = new CorduroyConnectionFactory(servers.url() + "?prefetch=8").createContext();
                     JMSContext sender = new CorduroyConnectionFactory(servers.url()).createContext()) {
@@ -39,7 +42,7 @@ class OrderAcrossFailoverTest {
                 receive(consumer, 0, true);
                 for (int round = 1; round <= ROUNDS; round++) {
                     boolean planned = round <= ROUNDS / 2;
-                    int leader = servers.anyLeader(new Random(round));
+                    int leader = Leaders.any(servers, new Random(round));
                     long beginNs = System.nanoTime();
                     if (planned) {
                         servers.stop(leader);

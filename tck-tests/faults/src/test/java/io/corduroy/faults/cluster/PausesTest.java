@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.corduroy.client.AdminConnection;
 import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.harness.Await;
+import io.corduroy.harness.ClusterBuilder;
+import io.corduroy.harness.Servers;
 import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
@@ -56,7 +58,7 @@ class PausesTest {
     @Test
     @Timeout(value = 60, unit = TimeUnit.MINUTES)
     void aLeaderIsKilledOrGoes() throws Exception {
-        try (Servers servers = Servers.onLoopback(directory(), NODES, List.of("-Xmx256m"))) {
+        try (Servers servers = new ClusterBuilder(directory(), NODES).processes(List.of("-Xmx256m"))) {
             servers.start();
             try (AvailabilityProbe pulse = new AvailabilityProbe(servers.url(), "pulse", 1)) {
                 pulse.await(FEW);
@@ -92,8 +94,9 @@ class PausesTest {
     void aNodeThatLeadsManyPartitionsIsKilled() throws Exception {
         int partitions = Math.max(12, PARTITIONS);
         List<AvailabilityProbe> pulses = new ArrayList<>();
-        try (Servers servers = Servers.onLoopback(
-                directory(), NODES, List.of("-Xmx512m"), "node.partitions=" + partitions, "log.segment-size=8MiB")) {
+        try (Servers servers = new ClusterBuilder(directory(), NODES)
+                .set("node.partitions=" + partitions, "log.segment-size=8MiB")
+                .processes(List.of("-Xmx512m"))) {
             servers.start();
             for (int partition = 1; partition <= partitions; partition++) {
                 pulses.add(new AvailabilityProbe(servers.url(), nameOn(partition, partitions), 20));
@@ -101,7 +104,7 @@ class PausesTest {
             pulses.forEach(pulse -> pulse.await(20));
             Await.until("three nodes lead", () -> leaders(servers).size() == NODES);
 
-            int victim = servers.anyLeader(new Random(Long.getLong("seed", System.nanoTime())));
+            int victim = Leaders.any(servers, new Random(Long.getLong("seed", System.nanoTime())));
             pulses.forEach(AvailabilityProbe::begin);
             servers.kill(victim);
             pulses.forEach(pulse -> pulse.await(20));

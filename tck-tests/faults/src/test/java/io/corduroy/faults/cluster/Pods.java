@@ -1,6 +1,9 @@
 package io.corduroy.faults.cluster;
 
 import io.corduroy.faults.ClientProcess;
+import io.corduroy.harness.ClusterBuilder;
+import io.corduroy.harness.ClusterBuilder.Place;
+import io.corduroy.harness.Servers;
 import io.corduroy.server.login.PasswordHash;
 import io.corduroy.server.login.Users;
 import java.io.IOException;
@@ -36,12 +39,15 @@ final class Pods implements AutoCloseable {
         directory = WatchedCluster.newDirectory();
         writeSecrets();
         dns = new NameServer(net, APPLICATION_HOST, directory);
-        List<Servers.Place> places = new ArrayList<>();
         for (int node : NODES) {
             publish(node);
-            places.add(new Servers.Place(dns.enter(node), name(node), 9750, 9760, directory.resolve("node-" + node)));
         }
-        servers = new Servers(places, NODES.size(), "0.0.0.0", WatchedCluster.JVM_OPTIONS, this::settings);
+        servers = new ClusterBuilder(
+                        NODES.size(),
+                        node -> new Place(dns.enter(node), name(node), 9750, 9760, directory.resolve("node-" + node)))
+                .listenOn("0.0.0.0")
+                .setEach(this::settings)
+                .processes();
     }
 
     static String name(int node) {

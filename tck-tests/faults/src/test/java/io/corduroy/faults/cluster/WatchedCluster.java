@@ -1,9 +1,11 @@
 package io.corduroy.faults.cluster;
 
 import io.corduroy.harness.Await;
+import io.corduroy.harness.ClusterBuilder;
+import io.corduroy.harness.ClusterBuilder.Place;
 import io.corduroy.harness.Delay;
+import io.corduroy.harness.Servers;
 import io.corduroy.protocol.AdminVerb;
-import io.corduroy.transport.LocalPorts;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.net.URI;
@@ -27,23 +29,19 @@ final class WatchedCluster implements AutoCloseable {
     final Servers servers;
 
     private final List<SlowFsync> fsyncs = new ArrayList<>();
-    private final int firstHttpPort = LocalPorts.reserve(NODES.size());
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
     /** Prepares the nodes without starting them. */
     WatchedCluster() throws IOException {
-        List<Servers.Place> places = new ArrayList<>();
         for (int node : NODES) {
             fsyncs.add(new SlowFsync(directory.resolve("fsync-" + node)));
-            places.add(new Servers.Place(
-                    fsync(node).enter(), "127.0.0.1", LocalPorts.reserve(), LocalPorts.reserve(2), data(node)));
         }
-        servers = new Servers(
-                places,
-                NODES.size(),
-                JVM_OPTIONS,
-                node -> List.of("node.partitions=3", "log.segment-size=8MiB", "http.address=" + httpAddress(node)));
+        servers = new ClusterBuilder(
+                        NODES.size(), node -> Place.onLoopback(fsync(node).enter(), data(node)))
+                .set("node.partitions=3", "log.segment-size=8MiB")
+                .listeners("http")
+                .processes();
     }
 
     static Path newDirectory() throws IOException {
@@ -76,7 +74,7 @@ final class WatchedCluster implements AutoCloseable {
     /** The leader of partition 0, which only the logs name. */
     static int controller(Servers servers) throws IOException {
         for (int node : NODES) {
-            String log = Files.readString(servers.log(node));
+            String log = Files.readString(servers.node(node).log());
             if (log.lastIndexOf("leading: partition=0 ") > log.lastIndexOf("following: partition=0 ")) {
                 return node;
             }
@@ -85,7 +83,7 @@ final class WatchedCluster implements AutoCloseable {
     }
 
     String log(int node) throws IOException {
-        return Files.readString(servers.log(node));
+        return Files.readString(servers.node(node).log());
     }
 
     HttpResponse<String> get(int node, String path) {
@@ -101,17 +99,13 @@ final class WatchedCluster implements AutoCloseable {
     }
 
     private HttpRequest.Builder request(int node, String path) {
-        return HttpRequest.newBuilder(URI.create("http://" + httpAddress(node) + path))
+        return HttpRequest.newBuilder(URI.create("http://" + servers.layout().address("http", node) + path))
                 .timeout(Duration.ofMinutes(1));
     }
 
     private HttpResponse<String> send(HttpRequest.Builder request) {
         return http.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString())
                 .join();
-    }
-
-    private String httpAddress(int node) {
-        return "127.0.0.1:" + (firstHttpPort + node - 1);
     }
 
     static double loadAverage() {

@@ -3,7 +3,9 @@ package io.corduroy.faults.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.harness.Await;
+import io.corduroy.harness.ClusterBuilder;
 import io.corduroy.harness.Delay;
+import io.corduroy.harness.Servers;
 import io.corduroy.harness.Sizes;
 import io.corduroy.protocol.AdminVerb;
 import java.io.IOException;
@@ -40,15 +42,11 @@ class ZoneLossTest {
     @Timeout(1_200)
     void everyPartitionSurvivesTheLossOfAnyZoneAlsoAfterGrowth() throws Exception {
         Path directory = Files.createTempDirectory(Files.createDirectories(Path.of("target")), "zones-");
-        try (Servers servers = Servers.onLoopback(
-                directory,
-                FOUNDERS,
-                1,
-                List.of("-Xmx512m", "-XX:TieredStopAtLevel=1"),
-                node -> List.of(
-                        "node.partitions=" + PARTITIONS,
-                        "log.segment-size=8MiB",
-                        "node.zone=" + ZONES.get(node - 1)))) {
+        try (Servers servers = new ClusterBuilder(directory, FOUNDERS + 1)
+                .founders(FOUNDERS)
+                .setEach(node -> List.of(
+                        "node.partitions=" + PARTITIONS, "log.segment-size=8MiB", "node.zone=" + ZONES.get(node - 1)))
+                .processes(List.of("-Xmx512m", "-XX:TieredStopAtLevel=1"))) {
             for (int node = 1; node <= FOUNDERS; node++) {
                 servers.start(node);
             }
@@ -94,7 +92,7 @@ class ZoneLossTest {
                     .boxed()
                     .toList();
             for (int node : lost) {
-                servers.signal(node, "STOP");
+                servers.node(node).signal("STOP");
             }
             long lostNs = System.nanoTime();
             awaitNewMessages("without zone " + zone);
@@ -102,7 +100,7 @@ class ZoneLossTest {
                     "%d nodes without zone %s: all %d partitions deliver after %d ms%n",
                     nodes, zone, loads.size(), (System.nanoTime() - lostNs) / 1_000_000);
             for (int node : lost) {
-                servers.signal(node, "CONT");
+                servers.node(node).signal("CONT");
             }
         }
         awaitSafe(servers, operator, nodes);

@@ -2,8 +2,10 @@ package io.corduroy.faults.failover;
 
 import io.corduroy.client.AdminConnection;
 import io.corduroy.client.CorduroyConnectionFactory;
-import io.corduroy.faults.cluster.Servers;
+import io.corduroy.faults.cluster.Leaders;
 import io.corduroy.harness.Await;
+import io.corduroy.harness.ClusterBuilder;
+import io.corduroy.harness.Servers;
 import io.corduroy.transport.LocalPorts;
 import java.nio.file.Path;
 import java.util.List;
@@ -30,14 +32,12 @@ class FailoverKillsTest {
         System.out.println("seed " + seed + ", logs in " + directory);
         Random random = new Random(seed);
         List<Integer> ports = List.of(LocalPorts.reserve(), LocalPorts.reserve(), LocalPorts.reserve());
-        try (Servers servers = Servers.onLoopback(
-                        directory,
-                        ports.size(),
-                        List.of("-Xmx256m"),
-                        node -> List.of(
+        try (Servers servers = new ClusterBuilder(directory, ports.size())
+                        .setEach(node -> List.of(
                                 "node.partitions=3",
                                 "log.segment-size=8MiB",
-                                client.setting + "=127.0.0.1:" + ports.get(node - 1)));
+                                client.setting + "=127.0.0.1:" + ports.get(node - 1)))
+                        .processes(List.of("-Xmx256m"));
                 FailoverApplications applications = new FailoverApplications(client, ports)) {
             servers.start();
             try (AdminConnection admin = (AdminConnection)
@@ -45,7 +45,7 @@ class FailoverKillsTest {
                 applications.start(admin);
             }
             for (int kill = 1; kill <= KILLS; kill++) {
-                int victim = kill <= ports.size() ? kill : servers.anyLeader(random);
+                int victim = kill <= ports.size() ? kill : Leaders.any(servers, random);
                 applications.pace(0); // so that the kill meets unconfirmed sends
                 applications.awaitProgress();
                 servers.kill(victim);

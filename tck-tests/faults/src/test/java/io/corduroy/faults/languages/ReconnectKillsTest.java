@@ -1,9 +1,11 @@
 package io.corduroy.faults.languages;
 
 import io.corduroy.client.CorduroyConnectionFactory;
-import io.corduroy.faults.cluster.Servers;
+import io.corduroy.faults.cluster.Leaders;
 import io.corduroy.faults.languages.Pipeline.Library;
 import io.corduroy.harness.Await;
+import io.corduroy.harness.ClusterBuilder;
+import io.corduroy.harness.Servers;
 import io.corduroy.harness.Tools;
 import io.corduroy.transport.LocalPorts;
 import java.nio.file.Path;
@@ -40,22 +42,20 @@ class ReconnectKillsTest {
         long seed = Long.getLong("seed", System.nanoTime());
         System.out.println("seed " + seed + ", logs in " + directory);
         Random random = new Random(seed);
-        try (Servers servers = Servers.onLoopback(
-                directory,
-                NODES,
-                List.of("-Xmx256m"),
-                node -> List.of(
+        try (Servers servers = new ClusterBuilder(directory, NODES)
+                .setEach(node -> List.of(
                         "node.partitions=3",
                         "log.segment-size=8MiB",
                         "amqp.address=127.0.0.1:" + amqp.get(node - 1),
-                        "stomp.address=127.0.0.1:" + stomp.get(node - 1)))) {
+                        "stomp.address=127.0.0.1:" + stomp.get(node - 1)))
+                .processes(List.of("-Xmx256m"))) {
             servers.start();
             new CorduroyConnectionFactory(servers.url() + "?connectAttempts=100")
                     .createConnection()
                     .close();
             startClients();
             for (int kill = 1; kill <= KILLS; kill++) {
-                int victim = kill <= NODES ? kill : servers.anyLeader(random);
+                int victim = kill <= NODES ? kill : Leaders.any(servers, random);
                 awaitProgress();
                 servers.kill(victim);
                 long killedNs = System.nanoTime();

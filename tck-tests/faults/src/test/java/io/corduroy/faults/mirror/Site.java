@@ -1,10 +1,12 @@
 package io.corduroy.faults.mirror;
 
 import io.corduroy.faults.cluster.Leaders;
-import io.corduroy.faults.cluster.Servers;
 import io.corduroy.harness.Await;
 import io.corduroy.harness.BrokerProcess;
+import io.corduroy.harness.ClusterBuilder;
+import io.corduroy.harness.ClusterBuilder.Place;
 import io.corduroy.harness.CommandProcess;
+import io.corduroy.harness.Servers;
 import io.corduroy.transport.LocalPorts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -115,11 +117,12 @@ final class Site implements AutoCloseable {
             single.start();
             return;
         }
-        List<Servers.Place> places = new ArrayList<>();
-        for (int i = 0; i < clientPorts.size(); i++) {
-            places.add(new Servers.Place(List.of(), HOST, clientPorts.get(i), peerPorts.get(i), data(i + 1)));
-        }
-        Servers nodes = new Servers(places, MirrorProcess.SMALL_JVM, settings);
+        Servers nodes = new ClusterBuilder(
+                        clientPorts.size(),
+                        node -> new Place(
+                                List.of(), HOST, clientPorts.get(node - 1), peerPorts.get(node - 1), data(node)))
+                .setEach(node -> settings)
+                .processes(MirrorProcess.SMALL_JVM);
         cluster = nodes;
         nodes.start();
     }
@@ -153,7 +156,7 @@ final class Site implements AutoCloseable {
     /** Kills a node that leads a log partition, and returns its number. */
     int killLeader(Random random) {
         Servers nodes = Objects.requireNonNull(cluster);
-        int leader = nodes.anyLeader(random);
+        int leader = Leaders.any(nodes, random);
         nodes.kill(leader);
         return leader;
     }

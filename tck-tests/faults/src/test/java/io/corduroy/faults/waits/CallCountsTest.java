@@ -50,7 +50,7 @@ class CallCountsTest {
     void onOneNode(@TempDir Path directory) throws Exception {
         List<String> found = new ArrayList<>();
         try (CountedNodes nodes = new CountedNodes(1, 1, directory);
-                RequestCounter proxy = new RequestCounter(nodes.addresses())) {
+                RequestCounter proxy = new RequestCounter(nodes.url())) {
             for (String cost : COSTS) {
                 try (Calls calls = new Calls(proxy.url(), patternOf(cost))) {
                     StringBuilder line = new StringBuilder(measure(nodes, calls, patternOf(cost), proxy::take));
@@ -71,8 +71,7 @@ class CallCountsTest {
         List<String> found = new ArrayList<>();
         try (CountedNodes nodes = new CountedNodes(3, 6, directory)) {
             for (String cost : COSTS) {
-                try (Calls calls =
-                        new Calls("corduroy://" + nodes.addresses() + "?connectAttempts=100", patternOf(cost))) {
+                try (Calls calls = new Calls(nodes.url() + "?connectAttempts=100", patternOf(cost))) {
                     found.add(measure(nodes, calls, patternOf(cost), () -> {}));
                 }
             }
@@ -87,7 +86,7 @@ class CallCountsTest {
     @Test
     void aSessionPerSendFindsItsProducerOpen(@TempDir Path directory) throws Exception {
         try (CountedNodes nodes = new CountedNodes(1, 1, directory);
-                RequestCounter proxy = new RequestCounter(nodes.addresses());
+                RequestCounter proxy = new RequestCounter(nodes.url());
                 Connection connection = new CorduroyXAConnectionFactory(proxy.url()).createConnection()) {
             Set<String> ids = new HashSet<>();
             for (int i = 0; i < STEPS; i++) {
@@ -109,7 +108,7 @@ class CallCountsTest {
     void acknowledgingWaitsForNoFsyncWithTheOption(@TempDir Path directory) throws Exception {
         String pattern = "client-acknowledge-each";
         try (CountedNodes nodes = new CountedNodes(1, 1, directory)) {
-            String url = "corduroy://" + nodes.addresses() + "?clientAckSync=false";
+            String url = nodes.url() + "?clientAckSync=false";
             try (Calls calls = new Calls(url, pattern)) {
                 assertThat(measure(nodes, calls, pattern, () -> {})).isEqualTo(pattern + " 0");
             }
@@ -126,10 +125,8 @@ class CallCountsTest {
     @Test
     void aTemporaryQueueRejectsSendsWhileItsDeletionLingers(@TempDir Path directory) throws Exception {
         try (CountedNodes nodes = new CountedNodes(1, 1, directory);
-                Connection owner =
-                        new CorduroyXAConnectionFactory("corduroy://" + nodes.addresses()).createConnection();
-                Connection other =
-                        new CorduroyXAConnectionFactory("corduroy://" + nodes.addresses()).createConnection()) {
+                Connection owner = new CorduroyXAConnectionFactory(nodes.url()).createConnection();
+                Connection other = new CorduroyXAConnectionFactory(nodes.url()).createConnection()) {
             TemporaryQueue queue = owner.createSession().createTemporaryQueue();
             Session session = other.createSession();
             MessageProducer producer = session.createProducer(queue);
@@ -147,9 +144,8 @@ class CallCountsTest {
     @Test
     void aKeptSocketClosesWhileOtherFactoriesStayInUse(@TempDir Path directory) throws Exception {
         try (CountedNodes nodes = new CountedNodes(1, 1, directory);
-                RequestCounter proxy = new RequestCounter(nodes.addresses());
-                Connection other =
-                        new CorduroyXAConnectionFactory("corduroy://" + nodes.addresses()).createConnection();
+                RequestCounter proxy = new RequestCounter(nodes.url());
+                Connection other = new CorduroyXAConnectionFactory(nodes.url()).createConnection();
                 Calls calls = new Calls(proxy.url(), "orders")) {
             other.start();
             measure(nodes, calls, "connection-per-send", proxy::take);

@@ -1,18 +1,18 @@
 package io.corduroy.faults.waits;
 
+import io.corduroy.harness.ClusterBuilder;
+import io.corduroy.harness.InProcessNodes;
 import io.corduroy.log.storage.FileStorage;
 import io.corduroy.log.storage.LogFile;
 import io.corduroy.log.storage.Storage;
 import io.corduroy.server.ClockedNode;
 import io.corduroy.server.Node;
 import io.corduroy.server.config.NodeConfig;
-import io.corduroy.transport.LocalPorts;
+import io.corduroy.server.config.Settings;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -21,8 +21,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * that waits for a lingering record hangs.
  */
 final class CountedNodes implements AutoCloseable {
-    private final List<Node> nodes = new ArrayList<>();
-    private final List<String> addresses = new ArrayList<>();
+    private final InProcessNodes<Node> nodes;
 
     /** By partition, then by node. */
     private final Map<String, Map<Integer, Integer>> fsyncs = new ConcurrentHashMap<>();
@@ -30,25 +29,22 @@ final class CountedNodes implements AutoCloseable {
     private volatile long stoppedAtMs;
 
     CountedNodes(int count, int partitions, Path directory) throws IOException {
-        List<String> peers = new ArrayList<>();
-        for (int id = 1; id <= count; id++) {
-            peers.add(id + "=127.0.0.1:" + LocalPorts.reserve(2));
+        nodes = new ClusterBuilder(directory, count)
+                .set("node.partitions=" + partitions, "log.segment-size=8MiB")
+                .inProcess(this::launch);
+        nodes.startAll();
+    }
+
+    private Node launch(String... settings) throws IOException {
+        NodeConfig config = NodeConfig.defaults();
+        for (String setting : settings) {
+            config = config.withAssignment(setting);
         }
-        for (int id = 1; id <= count; id++) {
-            Path place = directory.resolve("node-" + id);
-            NodeConfig config = NodeConfig.defaults()
-                    .with("node.id", Integer.toString(id), "test")
-                    .with("node.data", place.toString(), "test")
-                    .with("node.partitions", Integer.toString(partitions), "test")
-                    .with("log.segment-size", "8MiB", "test")
-                    .with("listen.address", "127.0.0.1:" + LocalPorts.reserve(), "test");
-            Node node = ClockedNode.start(
-                    count == 1 ? config : config.with("cluster.nodes", String.join(",", peers), "test"),
-                    counting(Storage.class, FileStorage.open(place), id, ""),
-                    this::nowMs);
-            nodes.add(node);
-            addresses.add(node.listen().replace("corduroy://", ""));
-        }
+        Storage storage = FileStorage.open(config.dataDirectory().orElseThrow());
+        Node node = ClockedNode.start(
+                config, counting(Storage.class, storage, config.get(Settings.NODE_ID), ""), this::nowMs);
+        node.listen();
+        return node;
     }
 
     private long nowMs() {
@@ -79,8 +75,8 @@ final class CountedNodes implements AutoCloseable {
                 }));
     }
 
-    String addresses() {
-        return String.join(",", addresses);
+    String url() {
+        return nodes.url();
     }
 
     /** Sets it back a little, so that an fsync in flight does not look slow and start a delay that never ends. */
@@ -104,6 +100,6 @@ final class CountedNodes implements AutoCloseable {
     @Override
     public void close() {
         startClock();
-        nodes.forEach(Node::close);
+        nodes.close();
     }
 }

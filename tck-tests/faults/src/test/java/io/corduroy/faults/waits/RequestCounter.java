@@ -21,8 +21,8 @@ final class RequestCounter implements AutoCloseable {
     private final TcpProxy proxy;
     private int takenSockets;
 
-    RequestCounter(String address) throws IOException {
-        proxy = new TcpProxy("corduroy://" + address);
+    RequestCounter(String serverUrl) throws IOException {
+        proxy = new TcpProxy(serverUrl);
         proxy.toServer().filterFrames((connection, frame) -> {
             try {
                 count(frame);
