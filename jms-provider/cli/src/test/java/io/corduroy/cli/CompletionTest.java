@@ -2,9 +2,10 @@ package io.corduroy.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
+import io.corduroy.harness.CommandProcess;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 class CompletionTest {
     @Test
     @EnabledOnOs(OS.LINUX)
-    void bashCompletesCommandsAndOptions(@TempDir Path directory) throws IOException {
+    void bashCompletesCommandsAndOptions(@TempDir Path directory) throws Exception {
         Path script = Files.writeString(
                 directory.resolve("script"), CommandRun.of("completion").out() + """
                 tab() { COMP_WORDS=("$@"); COMP_CWORD=$(($# - 1)); COMP_LINE="$*"; _complete_corduroy; echo "${COMPREPLY[@]}"; }
@@ -23,10 +24,8 @@ class CompletionTest {
                 tab corduroy queue delete --for
                 """);
 
-        Process bash = new ProcessBuilder("bash", script.toString())
-                .redirectError(ProcessBuilder.Redirect.DISCARD)
-                .start();
+        CommandProcess bash = CommandProcess.runIn(directory, List.of("bash", script.toString()));
 
-        assertThat(bash.getInputStream()).hasContent("export\n--force\n");
+        assertThat(bash.output()).isEqualTo("export\n--force\n");
     }
 }

@@ -2,8 +2,8 @@ package io.corduroy.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
+import io.corduroy.harness.CommandProcess;
+import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -19,17 +19,9 @@ class DnsCacheTest {
     @ParameterizedTest
     @CsvSource({"-Xshare:auto, 2 2", "-Dsun.net.inetaddr.negative.ttl=7, 2 7", "-Dsun.net.inetaddr.ttl=9, 9 2"})
     void keepsFoundAndMissingRecordsForTwoSecondsUnlessToldOtherwise(String option, String seconds) throws Exception {
-        Process process = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        option,
-                        "--add-exports=java.base/sun.net=ALL-UNNAMED",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        DnsCacheTest.class.getName())
-                .redirectError(ProcessBuilder.Redirect.DISCARD)
-                .start();
+        List<String> options = List.of(option, "--add-exports=java.base/sun.net=ALL-UNNAMED");
 
-        assertThat(new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
+        assertThat(CommandProcess.runMain(options, DnsCacheTest.class).succeeded())
                 .isEqualTo(seconds);
     }
 }

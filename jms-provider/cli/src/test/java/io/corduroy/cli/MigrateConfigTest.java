@@ -2,6 +2,7 @@ package io.corduroy.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.harness.CommandProcess;
 import io.corduroy.server.Node;
 import io.corduroy.server.config.NodeConfig;
 import java.io.IOException;
@@ -96,16 +97,11 @@ class MigrateConfigTest {
 
     @Test
     void aTlsPortStillNeedsAClientCertificate(@TempDir Path directory) throws Exception {
-        List<String> keytool = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "keytool").toString()));
-        keytool.addAll(List.of(
-                "-genkeypair -keyalg EC -dname CN=test -ext san=ip:127.0.0.1 -storetype JKS -keystore k.jks -storepass hush$hush -keypass hush$hush"
-                        .split(" ", -1)));
-        assertThat(new ProcessBuilder(keytool)
-                        .directory(directory.toFile())
-                        .start()
-                        .waitFor())
-                .isZero();
+        String keys =
+                "-genkeypair -keyalg EC -dname CN=test -ext san=ip:127.0.0.1 -storetype JKS -storepass hush$hush -keypass hush$hush";
+        List<String> arguments = new ArrayList<>(List.of(keys.split(" ", -1)));
+        arguments.addAll(List.of("-keystore", directory.resolve("k.jks").toString()));
+        CommandProcess.runJdkTool("keytool", arguments).succeeded();
 
         CommandRun run = convert(directory, """
                 <core><security-enabled>false</security-enabled><persistence-enabled>false</persistence-enabled><acceptors>

@@ -1,6 +1,7 @@
 package io.corduroy.compatibility;
 
 import io.corduroy.harness.BrokerProcess;
+import io.corduroy.harness.CommandProcess;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.XAConnectionFactory;
 import java.io.IOException;
@@ -41,15 +42,15 @@ record Build(Path root) {
         return all;
     }
 
-    Command corduroy(String... arguments) throws IOException, InterruptedException {
-        List<String> line = new ArrayList<>();
+    CommandProcess corduroy(String... arguments) throws IOException, InterruptedException {
+        List<String> line = new ArrayList<>(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
         Path archive = jar().resolveSibling("corduroy.jsa");
         if (Files.exists(archive)) {
             line.addAll(List.of("-XX:SharedArchiveFile=" + archive, "-Xlog:cds*=off"));
         }
         line.addAll(List.of("-jar", jar().toString()));
         line.addAll(List.of(arguments));
-        return Command.java(line);
+        return CommandProcess.runJdkTool("java", line);
     }
 
     /** A server of this build with three partitions, not yet started. A setting that begins with {@code --} is an option. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.harness.Await;
 import io.corduroy.harness.BrokerProcess;
+import io.corduroy.harness.CommandProcess;
 import io.corduroy.protocol.AdminVerb;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -48,7 +49,7 @@ final class MisreadCheckpointTest {
         restart(server, released);
         server.terminate(60_000);
 
-        Command verify = verify("data");
+        CommandProcess verify = verify("data");
         assertThat(verify.succeeded())
                 .contains("misread", "20 pending messages that release 0.7.0 does not see", "\"shop90\"", "\"shop99\"")
                 .doesNotContain("\"shop89\"");
@@ -75,7 +76,7 @@ final class MisreadCheckpointTest {
         shops.publish(server.url(), 5);
         server.kill();
 
-        Command verify = verify("data");
+        CommandProcess verify = verify("data");
         assertThat(verify.status()).isEqualTo(6);
         assertThat(verify.output()).contains("mismatch", "20 messages with another reference count", "\"shop95\"");
         restart(server, current);
@@ -213,7 +214,7 @@ final class MisreadCheckpointTest {
         }
     }
 
-    private Command verify(String data) throws Exception {
+    private CommandProcess verify(String data) throws Exception {
         return current.corduroy("log", "verify", directory.resolve(data).toString());
     }
 

@@ -5,6 +5,7 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.corduroy.harness.CommandProcess;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.FileChannel;
@@ -60,7 +61,7 @@ final class ReleaseCache {
     private static void extract(String commit, Path root) throws IOException, InterruptedException {
         Path checkout = Build.current().root();
         boolean present = Files.exists(checkout.resolve(".git"))
-                && Command.run(checkout, List.of("git", "cat-file", "-e", commit))
+                && CommandProcess.runIn(checkout, List.of("git", "cat-file", "-e", commit))
                                 .status()
                         == 0;
         String missing = "the released commit " + commit + " is not in the git history of this tree";
@@ -71,8 +72,8 @@ final class ReleaseCache {
         Path archive = Files.createDirectories(root).resolve("source.tar");
         List<String> command = new ArrayList<>(List.of("git", "archive", "-o", archive.toString(), commit));
         command.addAll(List.of("pom.xml", "log-engine", "cluster", "jms-provider", "ra-adapter", ":!*/src/test/*"));
-        Command.run(checkout, command).succeeded();
-        Command.run(root, List.of("tar", "xf", archive.toString())).succeeded();
+        CommandProcess.runIn(checkout, command).succeeded();
+        CommandProcess.runIn(root, List.of("tar", "xf", archive.toString())).succeeded();
         Files.delete(archive);
     }
 

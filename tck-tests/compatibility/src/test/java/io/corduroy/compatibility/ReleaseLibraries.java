@@ -1,5 +1,6 @@
 package io.corduroy.compatibility;
 
+import io.corduroy.harness.CommandProcess;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -64,7 +65,7 @@ record ReleaseLibraries(List<Path> ofCommand, List<Path> ofStarter) {
         write(projects.resolve("starter/pom.xml"), PROJECT.formatted(version, "../..", "starter", needsOf(starter)));
         write(projects.resolve(".mvn/jvm.config"), "-XX:TieredStopAtLevel=1");
 
-        Command.run(projects, maven()).succeeded();
+        CommandProcess.runIn(projects, maven()).succeeded();
 
         Files.createDirectories(commandFolder);
         Path copied = Files.move(projects.resolve("command/target/dependency"), commandFolder.resolve("lib"));

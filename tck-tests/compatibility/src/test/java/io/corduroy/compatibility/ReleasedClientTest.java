@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.corduroy.harness.BrokerProcess;
+import io.corduroy.harness.CommandProcess;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
@@ -69,7 +70,7 @@ final class ReleasedClientTest {
             assertThatThrownBy(() -> factory.createConnection().close())
                     .isInstanceOf(JMSException.class)
                     .hasMessageContaining("0.8.0");
-            Command command = older.corduroy("queue", "list", "--url", server.url());
+            CommandProcess command = older.corduroy("queue", "list", "--url", server.url());
             assertThat(command.status()).isNotZero();
             assertThat(command.errors()).contains("0.8.0");
         }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.harness.Await;
 import io.corduroy.harness.BrokerProcess;
+import io.corduroy.harness.CommandProcess;
 import io.corduroy.protocol.AdminVerb;
 import jakarta.jms.JMSContext;
 import jakarta.jms.Message;
@@ -105,7 +106,7 @@ final class ReleasedCommandsTest {
         compare(OTHERS, directory);
     }
 
-    private record Outcome(Command command, Map<String, Long> depths) {}
+    private record Outcome(CommandProcess command, Map<String, Long> depths) {}
 
     private static void compare(List<String> lines, Path directory) throws Exception {
         Build released = Release.newest().build();
@@ -141,10 +142,11 @@ final class ReleasedCommandsTest {
             server.start();
             try (Admin admin = new Admin(Build.current(), server.url())) {
                 fill(admin, server.url());
-                List<Outcome> outcomes = new ArrayList<>(List.of(new Outcome(new Command(0, "", ""), depths(admin))));
+                List<Outcome> outcomes =
+                        new ArrayList<>(List.of(new Outcome(new CommandProcess(List.of(), 0, "", ""), depths(admin))));
                 for (String line : lines) {
                     String whole = line.replace("?", "") + " --url " + server.url();
-                    Command ran = command.corduroy(Stream.of(whole.split(" "))
+                    CommandProcess ran = command.corduroy(Stream.of(whole.split(" "))
                             .map(word -> word.replace("{directory}", directory.toString()))
                             .toArray(String[]::new));
                     outcomes.add(new Outcome(ran, depths(admin)));

@@ -3,6 +3,7 @@ package io.corduroy.compatibility;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.harness.BrokerProcess;
+import io.corduroy.harness.CommandProcess;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -74,7 +75,7 @@ final class ReleasedSplitTest {
         }
     }
 
-    private Command split(Build build) throws Exception {
+    private CommandProcess split(Build build) throws Exception {
         return build.corduroy(
                 "server",
                 "split",

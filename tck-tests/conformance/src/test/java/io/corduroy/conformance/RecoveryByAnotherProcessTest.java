@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.corduroy.client.CorduroyXAConnectionFactory;
 import io.corduroy.conformance.Broker.Reach;
 import io.corduroy.conformance.container.BranchName;
+import io.corduroy.harness.CommandProcess;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;
@@ -51,18 +52,11 @@ class RecoveryByAnotherProcessTest {
     }
 
     private static String prepareInAnotherProcess(String url) throws Exception {
-        Process process = new ProcessBuilder(
-                        ProcessHandle.current().info().command().orElse("java"),
-                        "-Xmx128m",
-                        "-XX:TieredStopAtLevel=1",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Preparing.class.getName(),
-                        url)
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
-                .start();
-        List<String> lines = process.inputReader().lines().toList();
-        assertThat(process.waitFor()).isZero();
+        List<String> lines = CommandProcess.runMain(
+                        List.of("-Xmx128m", "-XX:TieredStopAtLevel=1"), Preparing.class, url)
+                .succeeded()
+                .lines()
+                .toList();
         assertThat(lines).isNotEmpty();
         return lines.get(lines.size() - 1);
     }

@@ -5,8 +5,8 @@ import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.harness.Await;
 import io.corduroy.harness.BrokerProcess;
 import io.corduroy.harness.ClusterBuilder;
+import io.corduroy.harness.CommandProcess;
 import io.corduroy.harness.Delay;
-import io.corduroy.harness.Program;
 import io.corduroy.harness.Servers;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.server.login.PasswordHash;
@@ -60,14 +60,11 @@ final class SecuredCluster implements AutoCloseable {
     }
 
     private void createCertificate() throws Exception {
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "keytool").toString()));
-        command.addAll(List.of("-genkeypair", "-keyalg", "EC", "-groupname", "secp256r1", "-dname", "CN=node"));
+        List<String> command = new ArrayList<>(
+                List.of("-genkeypair", "-keyalg", "EC", "-groupname", "secp256r1", "-dname", "CN=node"));
         command.addAll(List.of("-ext", "SAN=dns:localhost,ip:127.0.0.1", "-validity", "365"));
-        try (Program keytool =
-                new Program(directory, "keytool", command, "-keystore", keyStore(), "-storepass", PASSWORD)) {
-            keytool.finish();
-        }
+        command.addAll(List.of("-keystore", keyStore().toString(), "-storepass", PASSWORD));
+        CommandProcess.runJdkTool("keytool", command).succeeded();
         TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
         trust.init(KeyStore.getInstance(keyStore().toFile(), PASSWORD.toCharArray()));
         tls.init(null, trust.getTrustManagers(), null);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.corduroy.client.AdminConnection;
 import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.harness.Await;
+import io.corduroy.harness.CommandProcess;
 import io.corduroy.harness.Delay;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.server.Node;
@@ -14,8 +15,7 @@ import jakarta.jms.JMSException;
 import jakarta.jms.MessageConsumer;
 import jakarta.jms.MessageProducer;
 import jakarta.jms.Session;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
@@ -70,23 +70,9 @@ class AutoAcknowledgeExitTest {
                     producer.send(session.createMessage());
                 }
 
-                Process process = new ProcessBuilder(
-                                Path.of(System.getProperty("java.home"), "bin", "java")
-                                        .toString(),
-                                "-cp",
-                                System.getProperty("java.class.path"),
-                                Application.class.getName(),
-                                url,
-                                style,
-                                Integer.toString(consumed))
-                        .redirectErrorStream(true)
-                        .start();
-                try {
-                    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-                    assertThat(process.waitFor()).as(output).isEqualTo(CONSUMED_ALL);
-                } finally {
-                    process.destroyForcibly();
-                }
+                CommandProcess run =
+                        CommandProcess.runMain(List.of(), Application.class, url, style, Integer.toString(consumed));
+                assertThat(run.status()).as(run.output() + run.errors()).isEqualTo(CONSUMED_ALL);
 
                 Await.atMost(5_000, () -> acknowledged(admin) >= consumed - 1);
                 assertThat(acknowledged(admin)).isBetween(consumed - 1, consumed);

@@ -221,7 +221,7 @@ public final class BrokerProcess implements AutoCloseable {
         }
         expectExit();
         List<String> command = new ArrayList<>(enter);
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.add(CommandProcess.jdkTool("java"));
         command.addAll(jvmOptions);
         if (jar != null) {
             command.addAll(ServerClasses.ofJar(jar));

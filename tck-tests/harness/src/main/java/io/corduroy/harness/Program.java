@@ -35,9 +35,12 @@ public final class Program implements AutoCloseable {
 
     /** Builds a command for this VM's {@code java}, tuned for a short run. */
     public static List<String> java(Object... arguments) {
-        Path java = Path.of(System.getProperty("java.home"), "bin", "java");
         return Stream.concat(
-                        Stream.of(java.toString(), "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx1g"),
+                        Stream.of(
+                                CommandProcess.jdkTool("java"),
+                                "-XX:TieredStopAtLevel=1",
+                                "-XX:+UseSerialGC",
+                                "-Xmx1g"),
                         Arrays.stream(arguments).map(Object::toString))
                 .toList();
     }

@@ -3,18 +3,16 @@ package io.corduroy.features;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.client.CorduroyConnectionFactory;
+import io.corduroy.harness.CommandProcess;
 import io.opentelemetry.javaagent.OpenTelemetryAgent;
 import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
 import jakarta.jms.Queue;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Runs an application of the simplified API under the OpenTelemetry Java agent, which logs its spans. */
 @Tag("full")
@@ -36,18 +34,17 @@ class TracingAgentTest {
     }
 
     @Test
-    void eachSendAndReceiveHasOneSpan(@TempDir Path directory) throws Exception {
+    void eachSendAndReceiveHasOneSpan() throws Exception {
         Path agent = Path.of(OpenTelemetryAgent.class
                 .getProtectionDomain()
                 .getCodeSource()
                 .getLocation()
                 .toURI());
-        Path output = directory.resolve("output");
 
+        List<String> lines;
         try (Broker broker = Brokers.corduroy()) {
-            Process application = new ProcessBuilder(
-                            Path.of(System.getProperty("java.home"), "bin", "java")
-                                    .toString(),
+            CommandProcess application = CommandProcess.runMain(
+                    List.of(
                             "-XX:TieredStopAtLevel=1",
                             "-javaagent:" + agent,
                             "-Dotel.traces.exporter=console",
@@ -55,22 +52,12 @@ class TracingAgentTest {
                             "-Dotel.logs.exporter=none",
                             "-Dotel.java.enabled.resource.providers=none",
                             "-Dotel.instrumentation.common.default-enabled=false",
-                            "-Dotel.instrumentation.jms.enabled=true",
-                            "-cp",
-                            System.getProperty("java.class.path"),
-                            Application.class.getName(),
-                            "corduroy://127.0.0.1:" + broker.port())
-                    .redirectErrorStream(true)
-                    .redirectOutput(output.toFile())
-                    .start();
-            try {
-                assertThat(application.waitFor(5, TimeUnit.MINUTES)).isTrue();
-            } finally {
-                application.destroyForcibly();
-            }
+                            "-Dotel.instrumentation.jms.enabled=true"),
+                    Application.class,
+                    "corduroy://127.0.0.1:" + broker.port());
+            lines = (application.succeeded() + application.errors()).lines().toList();
         }
 
-        List<String> lines = Files.readAllLines(output);
         assertThat(lines).anyMatch(line -> line.startsWith("traceparent=00-"));
         assertThat(lines)
                 .filteredOn(line -> line.contains("'traced publish'"))

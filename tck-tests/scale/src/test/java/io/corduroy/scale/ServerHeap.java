@@ -1,8 +1,8 @@
 package io.corduroy.scale;
 
+import io.corduroy.harness.CommandProcess;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -26,14 +26,7 @@ public final class ServerHeap {
     }
 
     private static String run(long pid, String command) throws IOException, InterruptedException {
-        Path tool = Path.of(System.getProperty("java.home"), "bin", "jcmd");
-        Process process = new ProcessBuilder(tool.toString(), Long.toString(pid), command)
-                .redirectErrorStream(true)
-                .start();
-        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        if (process.waitFor() != 0) {
-            throw new IOException("jcmd " + pid + " " + command + " failed: " + output);
-        }
-        return output;
+        return CommandProcess.runJdkTool("jcmd", List.of(Long.toString(pid), command))
+                .succeeded();
     }
 }
