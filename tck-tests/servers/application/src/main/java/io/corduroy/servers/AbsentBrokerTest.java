@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -60,7 +59,7 @@ class AbsentBrokerTest {
     @Test
     void everyCallEndsAndThePoolHeals() throws Exception {
         Database.start();
-        try (BrokerProcess broker = Brokers.at(0, List.of("--set", "listen.heartbeat=1s"));
+        try (BrokerProcess broker = Brokers.one("listen.heartbeat=1s");
                 ServerProcess server = new ServerProcess()) {
             broker.start();
             server.start();

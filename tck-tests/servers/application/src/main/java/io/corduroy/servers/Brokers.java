@@ -2,19 +2,21 @@ package io.corduroy.servers;
 
 import io.corduroy.client.CorduroyXAConnectionFactory;
 import io.corduroy.harness.BrokerProcess;
+import io.corduroy.harness.ClusterBuilder;
+import io.corduroy.harness.ClusterBuilder.Place;
 import io.corduroy.server.login.PasswordHash;
 import io.corduroy.server.login.Users;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.util.ArrayList;
 import java.util.List;
 
 /** Starts brokers at the addresses that the application server uses, with logins for it and for the tests. */
 final class Brokers {
 
     private static final String TEST = "test";
+    private static final int FIRST_PEER = 10; // each node has two ports for the others, after those for clients
     private static final int QUICK_TO_CHECK = 1_000;
 
     private Brokers() {}
@@ -29,12 +31,12 @@ final class Brokers {
     }
 
     /** A standalone broker. */
-    static BrokerProcess one() throws IOException {
-        return at(0, List.of());
+    static BrokerProcess one(String... settings) throws IOException {
+        return cluster(1).set(settings).processes(List.of()).node(1);
     }
 
-    /** @param place which of the addresses that the server knows, from 0 */
-    static BrokerProcess at(int place, List<String> options) throws IOException {
+    /** Nodes at the addresses that the server knows. */
+    static ClusterBuilder cluster(int size) throws IOException {
         Path directory = Files.createTempDirectory(Path.of(System.getProperty("work.dir")), "broker-");
         Path users = directory.resolve("users");
         SecureRandom random = new SecureRandom();
@@ -44,12 +46,15 @@ final class Brokers {
                         System.getProperty("broker.user"),
                         PasswordHash.of(System.getProperty("broker.password"), QUICK_TO_CHECK, random))
                 .write(users);
-        List<String> all = new ArrayList<>(options);
-        all.addAll(List.of("--set", "login.users=" + users));
-        return new BrokerProcess(List.of(), "127.0.0.1:" + port(place), directory.resolve("data"), List.of(), all);
-    }
-
-    static int port(int place) {
-        return Integer.getInteger("broker.port") + place;
+        int firstPort = Integer.getInteger("broker.port");
+        return new ClusterBuilder(
+                        size,
+                        node -> new Place(
+                                List.of(),
+                                "127.0.0.1",
+                                firstPort + node - 1,
+                                firstPort + FIRST_PEER + 2 * (node - 1),
+                                directory.resolve("node-" + node)))
+                .set("login.users=" + users);
     }
 }

@@ -2,6 +2,14 @@ package io.corduroy.servers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.client.AdminConnection;
+import io.corduroy.harness.Servers;
+import io.corduroy.protocol.AdminColumn;
+import io.corduroy.protocol.AdminVerb;
+import jakarta.jms.Connection;
+import jakarta.jms.JMSException;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,21 +28,34 @@ class KilledLeaderTest {
     @Test
     void eachOrderIsDoneOnceAndSoonThoughTheLeaderIsKilled() throws Exception {
         Database.start();
-        try (Cluster cluster = new Cluster();
+        String url = System.getProperty("broker.url");
+        try (Servers cluster = Brokers.cluster(3).processes(List.of());
                 ServerProcess server = new ServerProcess()) {
             cluster.start();
             server.start();
-            try (Orders orders = new Orders(cluster.url())) {
+            try (Orders orders = new Orders(url)) {
                 orders.awaitAnswers(100);
                 orders.forgetPauses();
                 for (int kill = 1; kill <= KILLS; kill++) {
-                    cluster.killLeader();
+                    int leader = leader(url);
+                    cluster.kill(leader);
+                    cluster.start(leader);
                     orders.awaitAnswers(100);
                     log.info("kill {}: the longest pause was {} ms", kill, orders.longestPauseMs());
                 }
                 assertThat(orders.longestPauseMs()).isLessThan(PATIENCE * LONGEST_PAUSE_MS);
                 orders.finish();
             }
+        }
+    }
+
+    /** The node that leads where the queues are. */
+    private static int leader(String url) throws JMSException {
+        try (Connection connection = Brokers.clients(url).createConnection()) {
+            List<Map<String, String>> partitions =
+                    ((AdminConnection) connection).administer(AdminVerb.CLUSTER_PARTITIONS, Map.of());
+            Map<String, String> last = partitions.get(partitions.size() - 1); // the first has the cluster's own affairs
+            return Integer.parseInt(last.getOrDefault(AdminColumn.LEADER.key(), ""));
         }
     }
 }
