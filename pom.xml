@@ -138,8 +138,9 @@
         <test.jvm.args>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.jvm.args>
         <!-- For modules with seeded runs, which are long enough for both only in the profiles that enlarge them. -->
         <seeded.jvm.args>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</seeded.jvm.args>
-        <!-- Tests block in runAsync. Before JDK 25, a common pool of size 1 gives each such task its own thread. -->
-        <test.common-pool>1</test.common-pool>
+        <!-- mvn -Dquick: no dependency checks, and no source and Javadoc jars. -->
+        <quick>false</quick>
+        <enforcer.skip>${quick}</enforcer.skip>
         <!-- Multiplies the repetitions of tests that have no size option of their own. -->
         <test.scale>1</test.scale>
         <!-- Ends a test that hangs, and a wait with Await after half the time. It is no speed target. -->
@@ -154,7 +155,7 @@
         <!-- What the specification's sections run on. The profiles with slow tests leave it empty, which means all. -->
         <conformance.providers>CorduroyOverTcp</conformance.providers>
         <!-- True for tests and benchmarks: no source and Javadoc jars, and test libraries are allowed. -->
-        <unshipped>false</unshipped>
+        <unshipped>${quick}</unshipped>
         <test.libraries.allowed>${unshipped}</test.libraries.allowed>
         <maven.source.skip>${unshipped}</maven.source.skip>
         <maven.javadoc.skip>${unshipped}</maven.javadoc.skip>
@@ -615,7 +616,8 @@
                     <artifactId>maven-surefire-plugin</artifactId>
                     <version>3.6.1</version>
                     <configuration>
-                        <argLine>-XX:+EnableDynamicAgentLoading -Djava.util.concurrent.ForkJoinPool.common.parallelism=${test.common-pool} ${test.jvm.args}</argLine>
+                        <!-- Tests block in runAsync, so the common pool must not be as small as the machine. -->
+                        <argLine>-XX:+EnableDynamicAgentLoading -Djava.util.concurrent.ForkJoinPool.common.parallelism=64 ${test.jvm.args}</argLine>
                         <trimStackTrace>false</trimStackTrace>
                         <forkedProcessExitTimeoutInSeconds>30</forkedProcessExitTimeoutInSeconds>
                         <systemPropertyVariables>
@@ -698,6 +700,28 @@
                                         </includes>
                                     </bannedDependencies>
                                 </rules>
+                            </configuration>
+                        </execution>
+                    </executions>
+                </plugin>
+                <plugin>
+                    <!-- A jar that uses modular libraries needs a descriptor: an automatic module does not resolve them.
+                         The plugin writes local times into the jar, so .mvn/jvm.config sets the time zone. -->
+                    <groupId>org.moditect</groupId>
+                    <artifactId>moditect-maven-plugin</artifactId>
+                    <version>1.3.0.Final</version>
+                    <executions>
+                        <execution>
+                            <phase>package</phase>
+                            <goals>
+                                <goal>add-module-info</goal>
+                            </goals>
+                            <configuration>
+                                <overwriteExistingFiles>true</overwriteExistingFiles>
+                                <failOnWarning>false</failOnWarning>
+                                <module>
+                                    <moduleInfoFile>src/main/module/module-info.java</moduleInfoFile>
+                                </module>
                             </configuration>
                         </execution>
                     </executions>
@@ -870,15 +894,6 @@
             </build>
         </profile>
         <profile>
-            <!-- mvn -Psimulate -Dseed=N -pl tck-tests/simulation -am verify: of the modules before it only builds. -->
-            <id>simulate</id>
-            <properties>
-                <seeded.jvm.args>-XX:+UseParallelGC</seeded.jvm.args>
-                <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
-                <skipTests>true</skipTests>
-            </properties>
-        </profile>
-        <profile>
             <!-- mvn -T1 -Pservers verify: the resource adapter on all application servers; of the other modules it only builds. -->
             <id>servers</id>
             <properties>
@@ -920,19 +935,6 @@
             </activation>
             <properties>
                 <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
-            </properties>
-        </profile>
-        <profile>
-            <!-- mvn -Dquick …: no dependency checks, and no source and Javadoc jars. -->
-            <id>quick</id>
-            <activation>
-                <property>
-                    <name>quick</name>
-                </property>
-            </activation>
-            <properties>
-                <enforcer.skip>true</enforcer.skip>
-                <unshipped>true</unshipped>
             </properties>
         </profile>
         <profile>
@@ -985,49 +987,6 @@
                     </plugins>
                 </pluginManagement>
             </build>
-        </profile>
-        <profile>
-            <!-- A jar that uses modular libraries needs a descriptor: an automatic module does not resolve them. -->
-            <id>module-descriptor</id>
-            <activation>
-                <file>
-                    <exists>src/main/module/module-info.java</exists>
-                </file>
-            </activation>
-            <build>
-                <plugins>
-                    <plugin>
-                        <!-- Writes local times into the jar, so .mvn/jvm.config sets the time zone. -->
-                        <groupId>org.moditect</groupId>
-                        <artifactId>moditect-maven-plugin</artifactId>
-                        <version>1.3.0.Final</version>
-                        <executions>
-                            <execution>
-                                <phase>package</phase>
-                                <goals>
-                                    <goal>add-module-info</goal>
-                                </goals>
-                                <configuration>
-                                    <overwriteExistingFiles>true</overwriteExistingFiles>
-                                    <failOnWarning>false</failOnWarning>
-                                    <module>
-                                        <moduleInfoFile>src/main/module/module-info.java</moduleInfoFile>
-                                    </module>
-                                </configuration>
-                            </execution>
-                        </executions>
-                    </plugin>
-                </plugins>
-            </build>
-        </profile>
-        <profile>
-            <id>jdk-25</id>
-            <activation>
-                <jdk>[25,)</jdk>
-            </activation>
-            <properties>
-                <test.common-pool>64</test.common-pool>
-            </properties>
         </profile>
     </profiles>
 </project>

@@ -68,27 +68,16 @@
         <profile>
             <id>full</id>
             <modules>
+                <module>conformance-artemis</module>
                 <module>kafka</module>
                 <module>endurance</module>
                 <module>tck-container</module>
             </modules>
         </profile>
         <profile>
-            <id>tck-container</id>
-            <activation>
-                <property>
-                    <name>tck.container.classes</name>
-                </property>
-            </activation>
+            <id>servers</id>
             <modules>
                 <module>tck-container</module>
-            </modules>
-        </profile>
-        <profile>
-            <!-- mvn -Partemis -pl tck-tests/conformance-artemis -am verify …: what another provider says. -->
-            <id>artemis</id>
-            <modules>
-                <module>conformance-artemis</module>
             </modules>
         </profile>
     </profiles>

@@ -49,6 +49,13 @@
             <artifactId>corduroy-property-support</artifactId>
             <scope>test</scope>
         </dependency>
+        <dependency>
+            <groupId>io.corduroy</groupId>
+            <artifactId>corduroy-client-engine</artifactId>
+            <version>${project.version}</version>
+            <type>test-jar</type>
+            <scope>test</scope>
+        </dependency>
     </dependencies>
 
     <build>
@@ -121,25 +128,4 @@
             </plugin>
         </plugins>
     </build>
-
-    <profiles>
-        <profile>
-            <!-- With -Dmaven.test.skip, as in a release, the engine has no test jar. -->
-            <id>with-tests</id>
-            <activation>
-                <property>
-                    <name>!maven.test.skip</name>
-                </property>
-            </activation>
-            <dependencies>
-                <dependency>
-                    <groupId>io.corduroy</groupId>
-                    <artifactId>corduroy-client-engine</artifactId>
-                    <version>${project.version}</version>
-                    <type>test-jar</type>
-                    <scope>test</scope>
-                </dependency>
-            </dependencies>
-        </profile>
-    </profiles>
 </project>

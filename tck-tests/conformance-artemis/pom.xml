@@ -10,7 +10,7 @@
     <artifactId>corduroy-conformance-artemis</artifactId>
 
     <name>Corduroy: what Artemis says to the tests by section</name>
-    <description>For rules that are doubtful. Built with -Partemis only; also runs Artemis' client on Corduroy.</description>
+    <description>For rules that are doubtful. Built with -Pfull only; also runs Artemis' client on Corduroy.</description>
 
     <properties>
         <!-- What Artemis depends on is Artemis' own. -->
@@ -121,7 +121,6 @@
                 <artifactId>maven-surefire-plugin</artifactId>
                 <configuration>
                     <includes>
-                        <include>**/ArtemisTableTest.java</include>
                         <include>**/CoreSectionsTest.java</include>
                     </includes>
                 </configuration>

@@ -22,7 +22,7 @@
             <groupId>jakarta.jms</groupId>
             <artifactId>jakarta.jms-api</artifactId>
         </dependency>
-        <!-- The model and the driver cannot import it, and model.jar can replace it. -->
+        <!-- The model and the driver cannot import it. -->
         <dependency>
             <groupId>io.corduroy</groupId>
             <artifactId>corduroy-cli</artifactId>
@@ -81,38 +81,4 @@
             </plugin>
         </plugins>
     </build>
-
-    <profiles>
-        <profile>
-            <id>artemis</id>
-            <properties>
-                <excludedGroups/>
-            </properties>
-        </profile>
-        <profile>
-            <!-- -Dmodel.jar=/path/corduroy.jar takes the client and the server from another build. -->
-            <id>other-build</id>
-            <activation>
-                <property>
-                    <name>model.jar</name>
-                </property>
-            </activation>
-            <build>
-                <plugins>
-                    <plugin>
-                        <groupId>org.apache.maven.plugins</groupId>
-                        <artifactId>maven-surefire-plugin</artifactId>
-                        <configuration>
-                            <classpathDependencyScopeExclude>runtime</classpathDependencyScopeExclude>
-                            <additionalClasspathElements>
-                                <additionalClasspathElement>${model.jar}</additionalClasspathElement>
-                                <!-- For the port allocator, which older builds lack. -->
-                                <additionalClasspathElement>${project.basedir}/../../cluster/transport/target/classes</additionalClasspathElement>
-                            </additionalClasspathElements>
-                        </configuration>
-                    </plugin>
-                </plugins>
-            </build>
-        </profile>
-    </profiles>
 </project>

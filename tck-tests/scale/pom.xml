@@ -14,7 +14,7 @@
         <!-- For this VM and those that it starts, most of which do not live long enough for the optimising compiler. -->
         <java.options>-XX:TieredStopAtLevel=1</java.options>
         <test.jvm.args/>
-        <!-- Small sizes, some seconds each; -Pfull-size takes those of the promise. -->
+        <!-- Small sizes, some seconds each; -Pbenchmarks takes those of the promise. -->
         <queues>300</queues>
         <forgotten>60</forgotten>
         <traffic.mib>192</traffic.mib>
@@ -99,7 +99,7 @@
 
     <profiles>
         <profile>
-            <id>full-size</id>
+            <id>benchmarks</id>
             <properties>
                 <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
                 <java.options>-XX:TieredStopAtLevel=4</java.options>

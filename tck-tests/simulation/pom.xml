@@ -83,13 +83,5 @@
                 <cluster.seeds>300</cluster.seeds>
             </properties>
         </profile>
-        <profile>
-            <id>simulate</id>
-            <properties>
-                <skipTests>false</skipTests>
-                <test>SimulationTest,ClusterSimulationTest</test>
-                <excludedGroups>full</excludedGroups>
-            </properties>
-        </profile>
     </profiles>
 </project>

@@ -101,12 +101,10 @@
 
     <profiles>
         <profile>
-            <id>tck-container</id>
-            <activation>
-                <property>
-                    <name>tck.container.classes</name>
-                </property>
-            </activation>
+            <id>servers</id>
+            <properties>
+                <skipTests>false</skipTests>
+            </properties>
             <build>
                 <plugins>
                     <plugin>

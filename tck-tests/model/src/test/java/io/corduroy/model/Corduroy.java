@@ -147,13 +147,6 @@ final class Corduroy implements Provider {
         return xa ? factory.createXAConnection() : factory.createConnection();
     }
 
-    /** Another build may be too old for a blocking redelivery delay or individual acknowledgment. */
-    static boolean runs(History history) {
-        return System.getProperty("model.jar") == null
-                || (history.redelivery() != Redelivery.BLOCKING
-                        && history.clients().stream().noneMatch(client -> client.mode() == History.Mode.INDIVIDUAL));
-    }
-
     @Override
     public int individualMode(History history) {
         return history.seed() % 2 == 0 ? 4 : 101;

@@ -74,7 +74,7 @@ class CorduroyModelTest {
 
     private void steady(String test, int number, int partitions) throws Exception {
         Findings findings = findings(test);
-        List<History> all = Findings.histories(number * SEEDS_APART, HISTORIES * 2 / 5, Corduroy::runs);
+        List<History> all = Findings.histories(number * SEEDS_APART, HISTORIES * 2 / 5, any -> true);
         for (List<History> histories : split(all, PER_SERVER)) {
             try (Corduroy corduroy = new Corduroy(folder(histories), 1, partitions, histories.size() == PER_SERVER)) {
                 new Runner(corduroy, findings).run(histories, Findings.CONCURRENCY);
@@ -87,7 +87,7 @@ class CorduroyModelTest {
     /** Two of three faults are a kill, and the third is a clean stop. */
     private void faulty(String test, int number, int nodes) throws Exception {
         Findings findings = findings(test);
-        List<History> all = Findings.histories(number * SEEDS_APART, Math.max(1, HISTORIES / 10), Corduroy::runs);
+        List<History> all = Findings.histories(number * SEEDS_APART, Math.max(1, HISTORIES / 10), any -> true);
         int round = 0;
         for (List<History> histories : split(all, PER_SERVER / 2)) {
             try (Corduroy corduroy = new Corduroy(folder(histories), nodes, 4, false)) {
@@ -106,8 +106,7 @@ class CorduroyModelTest {
     }
 
     private static Findings findings(String test) {
-        String jar = System.getProperty("model.jar");
-        return new Findings("CorduroyModelTest#" + test, jar == null ? "" : " -Dmodel.jar=" + jar);
+        return new Findings("CorduroyModelTest#" + test, "");
     }
 
     static List<List<History>> split(List<History> all, int size) {

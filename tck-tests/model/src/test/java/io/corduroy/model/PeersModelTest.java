@@ -73,13 +73,13 @@ class PeersModelTest {
     }
 
     private static void survey(String test, ForeignClient client, Runner.Fault restart) throws Exception {
-        Findings findings = new Findings("PeersModelTest#" + test, " -Partemis -Dmodel.survey=true");
+        Findings findings = new Findings("PeersModelTest#" + test, " -Pfull -Dmodel.survey=true");
         ListenerModel.runWithRestarts(Findings.forLedger(3_000_000, HISTORIES), client, restart, findings);
         findings.assertNone();
     }
 
     private static void compare(String test, List<History> all, Callable<Provider> start) throws Exception {
-        Findings findings = new Findings("PeersModelTest#" + test, " -Partemis");
+        Findings findings = new Findings("PeersModelTest#" + test, " -Pfull");
         for (int from = 0; from < all.size(); from += PER_BROKER) {
             try (Provider peer = start.call()) {
                 List<History> histories = all.subList(from, Math.min(from + PER_BROKER, all.size()));
