@@ -69,8 +69,6 @@
 
         <!-- What we test with. -->
         <spring-boot2.version>2.7.18</spring-boot2.version>
-        <!-- Classic reads activemq.xml with it. -->
-        <spring-context.version>6.2.19</spring-context.version>
         <!-- corduroy-junit must run on JUnit 5. -->
         <junit.version>5.14.5</junit.version>
         <assertj.version>3.27.7</assertj.version>
@@ -80,42 +78,16 @@
         <pitest.version>1.30.2</pitest.version>
         <pitest-junit5.version>1.2.3</pitest-junit5.version>
         <japicmp.version>0.27.0</japicmp.version>
-        <narayana.version>7.3.4.Final</narayana.version>
-        <jboss-logging.version>3.6.3.Final</jboss-logging.version>
         <unboundid.version>7.0.7</unboundid.version>
-        <mock-oauth2-server.version>3.0.3</mock-oauth2-server.version>
-        <jose4j.version>0.9.7</jose4j.version>
-        <jazzer.version>0.30.0</jazzer.version>
-        <postgresql.version>42.7.15</postgresql.version>
         <artemis.version>2.56.0</artemis.version>
         <artemis-amqp.version>2.57.0</artemis-amqp.version>
-        <artemis-javax.version>2.42.0</artemis-javax.version>
-        <activemq-java8.version>5.15.16</activemq-java8.version>
         <activemq.version>6.3.1</activemq.version>
-        <activemq-javax.version>5.16.7</activemq-javax.version>
         <protonj2.version>1.5.0</protonj2.version>
         <qpid-jms.version>2.10.0</qpid-jms.version>
-        <joram-tests.version>6.2.8</joram-tests.version>
-        <opentelemetry-agent.version>2.34.0</opentelemetry-agent.version>
         <selenium.version>4.55.0</selenium.version>
         <h2.version>2.6.260</h2.version>
-        <kafka3.version>3.9.1</kafka3.version>
-        <!-- Debezium uses internal classes of kafka-clients that 4.4 has moved. -->
-        <kafka-connect.version>4.3.1</kafka-connect.version>
-        <debezium.version>3.6.1.Final</debezium.version>
-        <flink.version>2.2.1</flink.version>
-        <flink-kafka.version>5.0.0-2.2</flink-kafka.version>
-        <spark.version>4.3.0</spark.version>
-        <tck-common.version>11.1.0</tck-common.version>
-        <tck-porting.version>11.0.6</tck-porting.version>
-        <shrinkwrap.version>1.2.6</shrinkwrap.version>
-        <asm.version>9.9.1</asm.version>
-        <glassfish.version>7.0.21</glassfish.version>
-        <!-- The modules of that GlassFish are not published separately. -->
+        <!-- The modules of the GlassFish that we test on are not published separately. -->
         <glassfish-modules.version>7.0.0</glassfish-modules.version>
-        <wildfly-javax.version>26.1.3.Final</wildfly-javax.version>
-        <payara-javax.version>5.2022.5</payara-javax.version>
-        <tomee-javax.version>8.0.13</tomee-javax.version>
         <tomee.version>9.0.0</tomee.version>
         <!-- As in that TomEE. -->
         <tomee-xml-bind.version>3.0.1</tomee-xml-bind.version>
