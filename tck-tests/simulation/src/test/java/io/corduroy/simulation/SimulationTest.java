@@ -135,6 +135,13 @@ class SimulationTest {
 
     @Test
     @DisabledIfSystemProperty(named = "seed", matches = ANY_NUMBER)
+    void aSecondCopyIsNotShownOnceTheFirstIsSettled() {
+        assertThat(new Shape(1, 1).prepare(1_500_626, false).run().world().violations())
+                .isEmpty();
+    }
+
+    @Test
+    @DisabledIfSystemProperty(named = "seed", matches = ANY_NUMBER)
     void retentionCatchesUpWithSmallRecordsOnASlowDisk() {
         assertThat(new Shape(1, 2).prepare(7_100_062, false).run().world().violations())
                 .isEmpty();

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 
 /**
  * Batches the acknowledgments of an event-loop turn by consumer, and sends them before any request that depends on
@@ -89,17 +89,22 @@ final class Acknowledgments {
         if (!consumer.hasPendingAcknowledgments(sessionId)) {
             batched.add(new Batch(sessionId, consumer));
         }
-        LaneRangeSet again = consumer.settleTwice(ranges);
+        dropSecondCopies(consumer, ranges);
+        consumer.addAcknowledgment(sessionId, transacted, ranges, completion);
+    }
+
+    /** Drops the buffered second copies of messages whose first copies the application has settled. Returns whether there were any. */
+    boolean dropSecondCopies(ConsumerState consumer, List<LaneRange> settled) {
+        LaneRangeSet again = consumer.settleTwice(settled);
         if (!again.isEmpty()) {
             List<LaneRange> dropped = outbox.drop(
                     consumer.id(),
                     waiting -> consumer.isFromHere(waiting)
                             && again.contains(waiting.lane(), ShareSequence.inLane(waiting.sequence())));
-            // These buffered duplicates are already acknowledged.
             consumer.window.onDropped(
                     dropped.stream().mapToLong(LaneRange::count).sum());
         }
-        consumer.addAcknowledgment(sessionId, transacted, ranges, completion);
+        return !again.isEmpty();
     }
 
     void sendAll() {
@@ -150,7 +155,13 @@ final class Acknowledgments {
         boolean patient = outright && pending.mayLinger() && !consumer.window.needsConfirmations();
         int[] sent = {0};
         int replacements = consumer.replacements();
-        BooleanSupplier responded = () -> {
+        Predicate<Boolean> responded = accepted -> {
+            if (consumer.replacements() == replacements) {
+                if (accepted) {
+                    dropSecondCopies(consumer, ranges);
+                }
+                consumer.onAcknowledgmentAnswered(ranges);
+            }
             consumer.window.onAcknowledgmentResponse(count);
             boolean doubtful = pending.isDoubtful;
             if (outright) {
@@ -181,12 +192,12 @@ final class Acknowledgments {
                 },
                 Completion.of(
                         done -> {
-                            complete(completions, responded.getAsBoolean());
+                            complete(completions, responded.test(true));
                             session.onAcknowledgmentResponse();
                         },
                         failure -> {
                             boolean wasDone = outright && sent[0] > 1 && wasAppliedBefore(consumer, failure);
-                            boolean doubtful = responded.getAsBoolean();
+                            boolean doubtful = responded.test(wasDone);
                             if (wasDone) {
                                 complete(completions, doubtful);
                             } else {

@@ -300,20 +300,25 @@ final class ConsumerState {
     }
 
     /**
-     * Returns the acknowledged messages that were delivered a second time; the duplicate can be dropped if it is still
+     * Returns the acknowledged or released messages that were delivered a second time; the duplicate can be dropped if it is still
      * buffered.
      */
     LaneRangeSet settleTwice(List<LaneRange> acknowledged) {
         LaneRangeSet settled = new LaneRangeSet();
-        if (!unclaimed.isEmpty()) {
-            unclaimed.removeAll(acknowledged);
-        }
         if (!deliveredTwice.isEmpty()) {
             settled.addAll(deliveredTwice.toList());
             deliveredTwice.removeAll(acknowledged);
             settled.removeAll(deliveredTwice.toList());
         }
         return settled;
+    }
+
+    /** Until the broker has responded to an acknowledgment, a second delivery of its messages may still cross it. */
+    void onAcknowledgmentAnswered(List<LaneRange> ranges) {
+        if (!unclaimed.isEmpty() || !deliveredTwice.isEmpty()) {
+            unclaimed.removeAll(ranges);
+            deliveredTwice.removeAll(ranges);
+        }
     }
 
     /** Removes and returns a session's batched acknowledgments. */

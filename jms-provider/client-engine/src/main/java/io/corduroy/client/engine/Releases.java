@@ -55,6 +55,8 @@ record Releases(
         if (!reason.isSeen()) {
             consumer.window.onTaken(ranges.stream().mapToLong(LaneRange::count).sum());
             credits.grantAll(consumer.id(), false);
+        } else if (acknowledgments.dropSecondCopies(consumer, ranges)) { // the broker has taken those back too
+            credits.grantAll(consumer.id(), false);
         }
     }
 

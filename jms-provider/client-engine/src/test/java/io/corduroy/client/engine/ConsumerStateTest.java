@@ -187,10 +187,23 @@ class ConsumerStateTest {
 
         assertThat(consumer.settleTwice(List.of(FIRST, SECOND)).toList()).containsExactly(FIRST);
         assertThat(consumer.settleTwice(List.of(FIRST)).isEmpty()).isTrue();
+        consumer.onAcknowledgmentAnswered(List.of(FIRST, SECOND));
         deliver(1);
         assertThat(consumer.settleTwice(List.of(SECOND)).isEmpty())
                 .as("the first copy was acknowledged, this is another delivery")
                 .isTrue();
+    }
+
+    @Test
+    void aSecondCopyThatCrossesTheAcknowledgmentIsRecognized() {
+        deliver(0);
+        consumer.onRevoked(List.of());
+        consumer.onEpochChanged();
+        assertThat(consumer.settleTwice(List.of(FIRST)).isEmpty()).isTrue();
+
+        deliver(0);
+
+        assertThat(consumer.settleTwice(List.of(FIRST)).toList()).containsExactly(FIRST);
     }
 
     @Test
