@@ -61,7 +61,8 @@ record Shape(int nodes, int partitions, Mix mix) {
 
     /** The command that repeats a run with its trace. */
     String replay(long seed) {
-        return "replay: mvn -Psimulate -Dseed=" + seed + (nodes == 1 ? "" : " -Dnodes=" + nodes)
+        return "replay: mvn -Dquick -Dsurefire.failIfNoSpecifiedTests=false -Dtest=SimulationTest,ClusterSimulationTest -Dseed="
+                + seed + (nodes == 1 ? "" : " -Dnodes=" + nodes)
                 + (partitions == 1 ? "" : " -Dpartitions=" + partitions)
                 + (mix == Mix.ORDINARY ? "" : " -Dmix=" + mix.name().toLowerCase(Locale.ROOT))
                 + " -pl tck-tests/simulation -am verify";
