@@ -148,7 +148,7 @@ class EveryListenerTest {
             producer.send(new ProducerRecord<>("kafka", "aborted")).get();
             producer.abortTransaction();
             producer.beginTransaction();
-            producer.send(new ProducerRecord<>("kafka", "committed"));
+            producer.send(new ProducerRecord<>("kafka", "committed")).get();
             producer.commitTransaction();
 
             TopicPartition partition = new TopicPartition("kafka", 0);

@@ -188,7 +188,7 @@ class MissedMessagesTest {
 
     @Test
     void aDisconnectedSubscribersQueueMessagesAreNotCharged(@TempDir Path directory) throws Exception {
-        startCluster(directory);
+        startCluster(directory, "destinations.defaults.max-deliveries=1");
         int port = portOf(nodes.get(leader() % nodes.size()).stompAddress());
         try (StompClient both = new StompClient(port);
                 StompClient next = new StompClient(port)) {
@@ -201,7 +201,11 @@ class MissedMessagesTest {
             both.readToEnd();
 
             next.connect("1.2").subscribe("/queue/orders");
-            assertThat(next.receive().header("redelivered")).isNotEqualTo("true");
+            StompClient.Frame again = next.receive();
+            assertThat(again.text()).as("it has kept its only attempt").isEqualTo("a");
+            assertThat(again.header("redelivered"))
+                    .as("the application has seen it")
+                    .isEqualTo("true");
         }
     }
 
@@ -279,9 +283,11 @@ class MissedMessagesTest {
                 0);
     }
 
-    private void startCluster(Path directory) throws Exception {
-        ClusterBuilder cluster =
-                new ClusterBuilder(directory, 3).set("node.partitions=1").listeners("amqp", "openwire", "stomp");
+    private void startCluster(Path directory, String... settings) throws Exception {
+        ClusterBuilder cluster = new ClusterBuilder(directory, 3)
+                .set("node.partitions=1")
+                .set(settings)
+                .listeners("amqp", "openwire", "stomp");
         for (int id = 1; id <= cluster.size(); id++) {
             nodes.add(TestNodes.start(cluster.settings(id)));
         }
