@@ -28,6 +28,7 @@ final class ReleasedSecretTest {
         Path config = Files.writeString(directory.resolve("corduroy.yaml"), "");
         try (Nodes nodes = new Nodes(directory, "--config=" + config)) {
             nodes.runAll(released);
+            nodes.awaitHealthy(released); // the first election of each log partition needs all nodes
             try (JMSContext client =
                     released.client(nodes.url() + "?connectAttempts=100").createContext()) {
                 Queue orders = client.createQueue("orders");
