@@ -9,7 +9,7 @@ import org.junit.jupiter.api.TestFactory;
 
 /** Each rule switched off by itself: the simulation has to notice, else either it looks away or the rule is not needed. */
 class MutantsTest {
-    private static final int SEEDS = Integer.getInteger("mutantSeeds", 3000);
+    private static final int SEEDS = 3000;
 
     /** Rules of which one does not hold. The search starts at a seed known to detect that, to keep it short. */
     record Mutant(String name, int firstSeed, SafetyRules rules) {}

@@ -46,7 +46,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Seeded sends that go beyond the listener's bounds. What they leave is read after a restart. */
-@Tag("slow")
+@Tag("full")
 class ThresholdsTest {
     private static final String UNCONFIRMED = "blockOnDurableSend=false&";
 

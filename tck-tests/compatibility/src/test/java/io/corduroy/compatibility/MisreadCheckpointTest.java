@@ -61,7 +61,6 @@ final class MisreadCheckpointTest {
     }
 
     @Test
-    @Tag("ci")
     void deliversWhatSeveralRestartsHaveStoredAsAcknowledged() throws Exception {
         Build released = Release.SEVENTH.build();
         Shops shops = new Shops(ALL, released);

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Backlogs that a release has stored below their limits. {@link ReleasedClusterTest} has them in a rolling upgrade. */
 @Timeout(1800)
-@Tag("slow")
+@Tag("full")
 final class ReleasedLimitsTest {
     private final Build current = Build.current();
 

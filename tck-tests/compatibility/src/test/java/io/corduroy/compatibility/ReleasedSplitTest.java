@@ -53,7 +53,6 @@ final class ReleasedSplitTest {
 
     @ParameterizedTest
     @MethodSource("releasesThatSplit")
-    @Tag("ci")
     void opensADirectoryThatAReleaseHasSplit(Release release) throws Exception {
         Build released = release.build();
         Workload before = new Workload("before", release);

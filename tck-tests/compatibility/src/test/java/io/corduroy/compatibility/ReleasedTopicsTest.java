@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Topics that the first release's client has used. It could not follow a gathered topic, so later servers relayed those. */
 @Timeout(1800)
-@Tag("slow")
+@Tag("full")
 final class ReleasedTopicsTest {
     private static final long TIMEOUT_MS = 90_000;
     private static final long DELAY_MS = 10_000;

@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Large messages for a process with a heap of 32 MiB, whose temporary directory is missing, full or in heavy use. */
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-@Tag("slow")
+@Tag("full")
 class ClientStorageTest {
     private static final int MIB = 1 << 20;
     private static final long WAIT_MS = 20_000;

@@ -105,7 +105,7 @@ class RepartitioningTest {
 
     @Test
     void messagesSentDuringTheChangeStayInOrder() throws Exception {
-        for (int round = 0; round < Integer.getInteger("repartition.rounds", 30); round++) {
+        for (int round = 0; round < 30; round++) {
             int count = 1 + round % 3;
             FutureTask<Boolean> change = new FutureTask<>(() -> {
                 try {

@@ -4,7 +4,7 @@ import io.corduroy.conformance.RestartableServer.Ending;
 import org.junit.jupiter.api.Tag;
 
 /** The same with a server that is killed. */
-@Tag("slow")
+@Tag("full")
 class RestartAfterKillTest extends RestartTest {
 
     @Override

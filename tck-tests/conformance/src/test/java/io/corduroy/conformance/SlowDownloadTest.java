@@ -29,7 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Messages arrive over a slow link before it has carried three times their size. */
-@Tag("slow")
+@Tag("full")
 @Timeout(600)
 class SlowDownloadTest {
     private static final int MIB = 1 << 20;

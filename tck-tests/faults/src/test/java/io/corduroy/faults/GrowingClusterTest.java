@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** While applications work, a fourth server joins three others, a partition moves to it, and another server leaves and is switched off, all with the commands that an operator types. */
 @Tag("full")
+@Tag("alone")
 class GrowingClusterTest {
     private static final int PARTITIONS = 3;
     private static final long LONGEST_PAUSE_MS = 3_000L * Integer.getInteger("patience", 1);

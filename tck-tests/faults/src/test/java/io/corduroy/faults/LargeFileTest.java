@@ -35,11 +35,11 @@ import org.junit.jupiter.api.Timeout;
  * A file as one message, from and to a client with a heap of 256 MiB through a server with a heap of 256 MiB, and −9 in the
  * middle.
  *
- * <p>With a larger file than in the ordinary build: {@code mvn -pl tck-tests/faults -am verify -Dsize=1g -Dtest=LargeFileTest
+ * <p>With a larger file than in the ordinary build: {@code mvn -Pfull -pl tck-tests/faults -am verify -Dsize=1g -Dtest=LargeFileTest
  * -Dsurefire.failIfNoSpecifiedTests=false}.
  */
 @Timeout(value = 30, unit = TimeUnit.MINUTES)
-@Tag("slow")
+@Tag("full")
 class LargeFileTest {
 
     private static final long SIZE = bytes(System.getProperty("size", "64m"));
@@ -172,7 +172,6 @@ class LargeFileTest {
     }
 
     @Test
-    @Tag("full")
     void undisturbedItGoesAsFastAsItCan() throws Exception {
         Path copy = directory.resolve("copy");
         try (ClientProcess sender = client("send", file)) {

@@ -30,7 +30,7 @@ public final class BrokerProcess implements AutoCloseable {
     private static final List<String> SERVER_START = List.of("server", "start");
     private static final String READY = "ready ";
     /** Ends a hung start; it is not a speed target. */
-    private static final long READY_TIMEOUT_MS = Long.getLong("broker.ready-ms", 300_000);
+    private static final long READY_TIMEOUT_MS = 300_000;
 
     private static final long DRAIN_TIMEOUT_MS = 5_000;
 

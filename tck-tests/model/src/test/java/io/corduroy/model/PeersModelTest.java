@@ -13,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Shows that the model describes other providers too, apart from their listed deviations. */
 @Tag("full")
+@Tag("peer")
 class PeersModelTest {
     private static final int HISTORIES = Integer.getInteger("model.histories", 200);
     private static final int PER_BROKER = 500;

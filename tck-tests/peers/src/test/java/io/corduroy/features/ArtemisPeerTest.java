@@ -5,6 +5,7 @@ import org.junit.jupiter.api.Tag;
 
 /** Shows that the cases describe Artemis. */
 @Tag("full")
+@Tag("peer")
 class ArtemisPeerTest extends ArtemisFeatures {
     @Override
     Broker start(Path directory) throws Exception {

@@ -5,6 +5,7 @@ import org.junit.jupiter.api.Tag;
 
 /** Shows that the cases describe Classic. */
 @Tag("full")
+@Tag("peer")
 class ClassicPeerTest extends ClassicFeatures {
     @Override
     Broker start(Path directory) throws Exception {

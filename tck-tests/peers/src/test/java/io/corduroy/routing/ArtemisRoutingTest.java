@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Tag;
 
 /** Shows that the cases describe Artemis with its default settings. */
 @Tag("full")
+@Tag("peer")
 class ArtemisRoutingTest extends BrokerFixture implements ArtemisCases {
     @Override
     Broker start(Path directory) throws Exception {

@@ -7,6 +7,7 @@ import org.junit.jupiter.api.Tag;
 
 /** Shows that the cases describe ActiveMQ Classic with its default settings. */
 @Tag("full")
+@Tag("peer")
 class ClassicRoutingTest extends BrokerFixture implements ClassicCases {
     @Override
     Broker start(Path directory) throws Exception {

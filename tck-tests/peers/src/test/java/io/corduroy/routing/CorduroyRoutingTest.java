@@ -51,7 +51,7 @@ class CorduroyRoutingTest extends BrokerFixture implements ClassicCases, Artemis
                 """)
                 .withAssignment("listen.address=127.0.0.1:0")
                 .withAssignment("log.segment-size=8MiB")
-                .withAssignment("node.partitions=" + Integer.getInteger("routing.partitions", 3));
+                .withAssignment("node.partitions=3");
     }
 
     @Override

@@ -51,6 +51,7 @@ class OverloadSimulationTest {
     }
 
     @Test
+    @Tag("full")
     void noticesThatQueuedMessagesCountAsWritten() {
         GatewayMutant mutant = new GatewayMutant() {
             @Override
@@ -64,6 +65,7 @@ class OverloadSimulationTest {
     }
 
     @Test
+    @Tag("full")
     void noticesThatDispatchIgnoresTheBudget() {
         assertNoticed("more than its budgets", 43, new GatewayMutant() {
             @Override

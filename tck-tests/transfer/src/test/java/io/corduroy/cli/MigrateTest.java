@@ -45,12 +45,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Migrates {@code -Dmigrate.messages} from real brokers. The javax client is killed, and the jakarta client resumes. */
 @Tag("full")
-@Tag("ci")
 @Timeout(900)
 @NullMarked
 class MigrateTest extends TransferFixture {
     private static final int COUNT = Integer.getInteger("migrate.messages", 3000);
-    private static final int CLASSIC_COUNT = Integer.getInteger("migrate.classic.messages", 3000);
     private static final String CLASS_PATH = System.getProperty("java.class.path");
 
     private final EmbeddedActiveMQ artemis = new EmbeddedActiveMQ();
@@ -77,13 +75,14 @@ class MigrateTest extends TransferFixture {
         String from = startClassic();
         try (Connection source = new org.apache.activemq.ActiveMQConnectionFactory(from + "?jms.useCompression=true")
                 .createConnection()) {
-            Samples.send(source, "classic", CLASSIC_COUNT);
+            Samples.send(source, "classic", COUNT);
         }
 
-        killAndResume("classic", from, CLASSIC_COUNT);
+        killAndResume("classic", from, COUNT);
     }
 
     @Test
+    @Tag("ci")
     void failedRunsLoseNothingAndScheduledMessagesAreReported() throws Exception {
         String from =
                 startArtemis(new AddressSettings().setMaxDeliveryAttempts(2).setRedeliveryDelay(600_000));
@@ -146,6 +145,7 @@ class MigrateTest extends TransferFixture {
     }
 
     @Test
+    @Tag("ci")
     void aDeadLetterOfClassicCanBeRetried() throws Exception {
         String from = startClassic();
         deadLetter(

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ConvertedBrokerTest {
     private static final int FIRST_SEED = Integer.getInteger("conversion.first", 0);
     private static final int SEEDS = Integer.getInteger("conversion.seeds", 100);
-    private static final int MOST_LOOKS = Integer.getInteger("conversion.looks", 100);
+    private static final int MOST_LOOKS = 100;
     private static final String LOGIN = """
             activemq { org.apache.activemq.artemis.spi.core.security.jaas.PropertiesLoginModule required
               org.apache.activemq.jaas.properties.user="users" org.apache.activemq.jaas.properties.role="roles"; };""";

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.support.descriptor.MethodSource;
@@ -21,6 +22,8 @@ import org.junit.platform.launcher.core.LauncherFactory;
  * Asks Artemis the tests by section and prints what it passes. It fails for none of them: who is right is read in the
  * specification. {@code -Dsections=Section8_3} asks a part.
  */
+@Tag("full")
+@Tag("peer")
 class ArtemisTableTest {
 
     private static final String PACKAGE = "io.corduroy.conformance.section";

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Timeout;
  * -Dsurefire.failIfNoSpecifiedTests=false}. It leaves a picture in {@code target/faults.html}.
  */
 @Tag("slow")
+@Tag("alone")
 class ClusterFaultsTest {
     private static final int NODES = Integer.getInteger("nodes", 3);
     private static final int PARTITIONS = Integer.getInteger("partitions", 3);

@@ -38,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Selectors, groups and expiry at large sizes deliver correctly on three nodes, and never hold a loop long enough for an election. */
 @Tag("full")
+@Tag("alone")
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
 @SuppressWarnings("NullAway.Init")
 class DispatchWithoutElectionTest {

@@ -39,6 +39,7 @@ import org.junit.jupiter.api.Timeout;
  * -Dpatience=1}.
  */
 @Tag("full")
+@Tag("alone")
 class JoiningTest {
     private static final int MIB = Integer.getInteger("copy.mib", 64);
     private static final String RATE = System.getProperty("copy.rate", "64MiB");

@@ -81,7 +81,7 @@ class LastingLinkFaultsTest {
             }
             case MUTE_TO_ONE -> net.cut(victim, second);
             case DEAF_TO_ONE -> net.cut(second, victim);
-            case VERY_SLOW -> net.throttle(victim, Integer.getInteger("link.kilobits", 32));
+            case VERY_SLOW -> net.throttle(victim, 32);
             case HIDDEN_FROM_CLIENTS -> net.separate(victim, CLIENT_HOST);
         }
     }

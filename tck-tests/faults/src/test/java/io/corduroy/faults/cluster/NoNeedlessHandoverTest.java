@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** What slows all nodes alike causes no handover. Each case lasts {@code -Dsteady.seconds}. */
 @Tag("full")
+@Tag("alone")
 @Timeout(value = 3, unit = TimeUnit.HOURS)
 class NoNeedlessHandoverTest {
     private static final int SECONDS = Integer.getInteger("steady.seconds", 20);
@@ -26,7 +27,7 @@ class NoNeedlessHandoverTest {
     /** {@code -Dsteady.burners=0} is for a machine that is saturated already. */
     @Test
     void saturatedProcessors() throws IOException {
-        observe(0, Integer.getInteger("steady.burners", 4 * Runtime.getRuntime().availableProcessors()));
+        observe(0, 4 * Runtime.getRuntime().availableProcessors());
     }
 
     private static void observe(int fsyncMs, int burners) throws IOException {

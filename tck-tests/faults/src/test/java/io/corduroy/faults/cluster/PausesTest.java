@@ -41,6 +41,7 @@ import org.junit.jupiter.api.Timeout;
  * -Dsurefire.failIfNoSpecifiedTests=false -Dbacklog=10000000 -Dpartitions=100 -Drestarts=3 -Dpatience=1}.
  */
 @Tag("full")
+@Tag("alone")
 class PausesTest {
     private static final int FEW = 500;
     private static final int BACKLOG = Integer.getInteger("backlog", 20_000);

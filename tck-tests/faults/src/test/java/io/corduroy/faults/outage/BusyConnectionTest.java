@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A consumer and senders on one connection over a distant link, as with Spring's caching factory. */
-@Tag("slow")
+@Tag("full")
 class BusyConnectionTest {
     private static final long DELAY_NS = TimeUnit.MILLISECONDS.toNanos(20);
     private static final int BACKLOG = 4_000;

@@ -13,11 +13,14 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Fuzzes the targets in parallel, one process each. Runs only when named: {@code -Dtest=Fuzz -Dfuzz.seconds=600}. */
-class Fuzz {
-    private static final int SECONDS = Integer.getInteger("fuzz.seconds", 60);
+/** Fuzzes the targets in parallel, one process each. {@code -Dfuzz.seconds=600} gives a long run. */
+@Tag("full")
+@Tag("alone")
+class FuzzTest {
+    private static final int SECONDS = Integer.getInteger("fuzz.seconds", 45);
     private static final Pattern EXECUTIONS = Pattern.compile("number_of_executed_units: *(\\d+)");
 
     @Test
@@ -81,7 +84,7 @@ class Fuzz {
                 "--instrumentation_includes=io.corduroy.**",
                 "--custom_hook_includes=io.corduroy.**",
                 "-max_total_time=" + SECONDS,
-                "-timeout=" + Integer.getInteger("fuzz.timeout", 30),
+                "-timeout=30",
                 "-max_len=16384",
                 "-print_final_stats=1",
                 "corpus");
