@@ -33,7 +33,7 @@ public final class TestsLast implements Builder {
 
     /** Their tests start next, so that no long suite runs alone at the end. */
     private static final List<String> LONGEST = List.of(
-            "broker", "faults", "cli", "scale", "compatibility", "simulation", "conformance", "model", "clients",
+            "broker", "processes", "cli", "scale", "compatibility", "simulation", "conformance", "model", "clients",
             "examples", "kafka", "peers", "server", "transfer", "manual", "oauth", "http", "transport");
 
     private static final Predicate<MojoExecution> IS_TEST =

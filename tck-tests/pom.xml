@@ -47,28 +47,28 @@
     </properties>
 
     <modules>
-        <module>build-report</module>
-        <module>property-support</module>
-        <module>harness</module>
+        <module>support/build-report</module>
+        <module>support/property-support</module>
+        <module>support/harness</module>
         <!-- The longest suites first, for the parallel build. -->
-        <module>compatibility</module>
-        <module>faults</module>
-        <module>scale</module>
-        <module>model</module>
-        <module>conformance</module>
-        <module>architecture</module>
-        <module>manual</module>
-        <module>simulation</module>
-        <module>conformance-javax</module>
-        <module>tck</module>
-        <module>drop-in</module>
-        <module>examples</module>
-        <module>transfer</module>
-        <module>peers</module>
-        <module>oauth</module>
-        <module>fuzz</module>
-        <module>global-transactions</module>
-        <module>servers</module>
+        <module>project/compatibility</module>
+        <module>faults/processes</module>
+        <module>faults/scale</module>
+        <module>models/model</module>
+        <module>specification/conformance</module>
+        <module>project/architecture</module>
+        <module>project/manual</module>
+        <module>models/simulation</module>
+        <module>specification/conformance-javax</module>
+        <module>specification/tck</module>
+        <module>ecosystem/drop-in</module>
+        <module>ecosystem/examples</module>
+        <module>ecosystem/transfer</module>
+        <module>ecosystem/peers</module>
+        <module>ecosystem/oauth</module>
+        <module>models/fuzz</module>
+        <module>faults/global-transactions</module>
+        <module>ecosystem/servers</module>
     </modules>
 
     <build>
@@ -90,24 +90,24 @@
         <profile>
             <id>ci</id>
             <modules>
-                <module>kafka</module>
-                <module>endurance</module>
-                <module>tck-container</module>
+                <module>ecosystem/kafka</module>
+                <module>faults/endurance</module>
+                <module>specification/tck-container</module>
             </modules>
         </profile>
         <profile>
             <id>full</id>
             <modules>
-                <module>conformance-artemis</module>
-                <module>kafka</module>
-                <module>endurance</module>
-                <module>tck-container</module>
+                <module>specification/conformance-artemis</module>
+                <module>ecosystem/kafka</module>
+                <module>faults/endurance</module>
+                <module>specification/tck-container</module>
             </modules>
         </profile>
         <profile>
             <id>servers</id>
             <modules>
-                <module>tck-container</module>
+                <module>specification/tck-container</module>
             </modules>
         </profile>
     </profiles>

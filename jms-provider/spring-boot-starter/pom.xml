@@ -157,7 +157,7 @@
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-surefire-plugin</artifactId>
                 <configuration>
-                    <!-- These tests run on Boot 3; tck-tests/examples covers Boot 4. -->
+                    <!-- These tests run on Boot 3; tck-tests/ecosystem/examples covers Boot 4. -->
                     <classpathDependencyExcludes>
                         <exclude>org.springframework.boot:spring-boot-health</exclude>
                     </classpathDependencyExcludes>

@@ -1,0 +1,115 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+    <modelVersion>4.0.0</modelVersion>
+    <parent>
+        <groupId>io.corduroy</groupId>
+        <artifactId>corduroy-tck-tests</artifactId>
+        <version>${revision}</version>
+        <relativePath>../../pom.xml</relativePath>
+    </parent>
+    <artifactId>corduroy-examples</artifactId>
+    <name>Corduroy: example applications</name>
+    <description>Builds the applications in src/applications outside the reactor and runs their jars.</description>
+    <properties>
+        <!-- The JDK that runs the applications. -->
+        <examples.jdk>${java.home}</examples.jdk>
+        <maven.install.skip>true</maven.install.skip>
+    </properties>
+    <dependencies>
+        <!-- Installed for the applications. -->
+        <dependency>
+            <groupId>io.corduroy</groupId>
+            <artifactId>corduroy-bom</artifactId>
+            <version>${project.version}</version>
+            <type>pom</type>
+        </dependency>
+        <dependency>
+            <groupId>io.corduroy</groupId>
+            <artifactId>corduroy-spring-boot-starter</artifactId>
+            <version>${project.version}</version>
+            <exclusions>
+                <exclusion>
+                    <groupId>*</groupId>
+                    <artifactId>*</artifactId>
+                </exclusion>
+            </exclusions>
+        </dependency>
+        <dependency>
+            <groupId>io.corduroy</groupId>
+            <artifactId>corduroy-junit</artifactId>
+            <version>${project.version}</version>
+        </dependency>
+        <dependency>
+            <groupId>io.corduroy</groupId>
+            <artifactId>corduroy-client-javax</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.corduroy</groupId>
+            <artifactId>corduroy-client-javax-shaded</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.corduroy</groupId>
+            <artifactId>corduroy-client-shaded</artifactId>
+        </dependency>
+        <!-- The server for the runs over TCP. -->
+        <dependency>
+            <groupId>io.corduroy</groupId>
+            <artifactId>corduroy-cli</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.corduroy</groupId>
+            <artifactId>corduroy-harness</artifactId>
+            <scope>test</scope>
+        </dependency>
+    </dependencies>
+    <build>
+        <plugins>
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-invoker-plugin</artifactId>
+                <version>3.10.1</version>
+                <executions>
+                    <execution>
+                        <id>install</id>
+                        <phase>pre-integration-test</phase>
+                        <goals>
+                            <goal>install</goal>
+                        </goals>
+                        <configuration>
+                            <localRepositoryPath>${project.build.directory}/installed</localRepositoryPath>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-surefire-plugin</artifactId>
+                <executions>
+                    <!-- Later than usual: the applications need packaged artifacts. -->
+                    <execution>
+                        <id>default-test</id>
+                        <phase>integration-test</phase>
+                        <configuration>
+                            <useManifestOnlyJar>false</useManifestOnlyJar>
+                            <classpathDependencyExcludes>
+                                <exclude>io.corduroy:corduroy-client-javax</exclude>
+                                <exclude>io.corduroy:corduroy-client-javax-shaded</exclude>
+                                <exclude>io.corduroy:corduroy-client-shaded</exclude>
+                            </classpathDependencyExcludes>
+                            <systemPropertyVariables>
+                                <examples.jdk>${examples.jdk}</examples.jdk>
+                                <examples.version>${project.version}</examples.version>
+                                <examples.maven>${maven.home}</examples.maven>
+                                <examples.repository>${settings.localRepository}</examples.repository>
+                                <examples.settings>${session.request.userSettingsFile.path}</examples.settings>
+                                <examples.offline>offline=${session.offline}</examples.offline>
+                            </systemPropertyVariables>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+        </plugins>
+    </build>
+</project>
