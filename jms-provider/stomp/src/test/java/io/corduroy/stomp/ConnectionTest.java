@@ -3,6 +3,7 @@ package io.corduroy.stomp;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.harness.Await;
 import io.corduroy.harness.Sizes;
 import io.corduroy.harness.StompClient;
 import io.corduroy.harness.StompClient.Frame;
@@ -79,6 +80,21 @@ class ConnectionTest extends EveryVersion {
         StompClient consumer = connect();
         consumer.subscribe(queue);
         assertThat(receive(consumer, texts.size())).map(Frame::text).isEqualTo(texts);
+    }
+
+    @Test
+    void autoDoesNotConsumeAMessageWhoseWriteFails() throws Exception {
+        int lengthBytes = 16 << 20; // more than the socket buffers take
+        StompClient other = afterSending("a".repeat(lengthBytes));
+        StompClient lost = connect();
+        lost.socket().setReceiveBufferSize(64 << 10);
+        lost.write("SUBSCRIBE", "id:1", "destination:" + queue, "ack:auto");
+        Await.until("the message begins to arrive", lost::hasFrame);
+
+        lost.close();
+
+        other.subscribe(queue);
+        assertThat(other.receive().body()).hasSize(lengthBytes);
     }
 
     @Test
