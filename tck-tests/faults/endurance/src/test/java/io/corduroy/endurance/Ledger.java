@@ -52,7 +52,7 @@ final class Ledger {
     /** Records a message that the consumer is about to acknowledge. */
     void received(String body) {
         withIdentity(body, (producer, number) -> {
-            history.received("the consumer of " + number, producer, number, true);
+            history.receivedInAnyOrder("a consumer", producer, number, true);
             history.acknowledging(producer, number);
         });
     }

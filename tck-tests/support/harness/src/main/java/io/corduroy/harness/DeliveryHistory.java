@@ -5,11 +5,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 
 /**
  * Records what applications sent and received, and checks a queue's guarantees: no confirmed message is lost, no
  * acknowledged one is redelivered, unacknowledged ones are redelivered with JMSRedelivered, first deliveries keep each
- * producer's order at each consumer regardless of that flag, and transactions are atomic.
+ * producer's order at each consumer regardless of that flag, and transactions are atomic. Deliveries that are recorded
+ * with {@link #receivedInAnyOrder} are exempt from the rule on order.
  *
  * <p>Thread-safe, with one lock, which suffices for a few thousand events a second. A message is identified by its
  * producer and a consecutive number; messages of one transaction share a transaction number.
@@ -44,8 +46,23 @@ public final class DeliveryHistory {
     private final Map<String, Map<Long, Seen>> seen = new HashMap<>();
     private final Map<String, Long> lastInOrder = new HashMap<>();
     private final List<String> violations = new ArrayList<>();
+    private final UnaryOperator<String> details;
     private long deliveries;
     private long redeliveries;
+
+    /** A history whose violations only name their message. */
+    public DeliveryHistory() {
+        this(message -> "");
+    }
+
+    /**
+     * A history whose violations also tell what the caller knows about their message.
+     *
+     * @param details maps {@code producer/number} to the text that ends a violation's line
+     */
+    public DeliveryHistory(UnaryOperator<String> details) {
+        this.details = details;
+    }
 
     /**
      * Records the result of a non-transacted send.
@@ -79,25 +96,37 @@ public final class DeliveryHistory {
      * @param redelivered the message's JMSRedelivered
      */
     public synchronized void received(String consumer, String producer, long number, boolean redelivered) {
+        receivedInAnyOrder(consumer, producer, number, redelivered);
+        if (seen(producer, number).times > 1 && redelivered) {
+            return; // an application has seen it before: redelivery may change the order (6.2.10)
+        }
+        Long last = lastInOrder.put(consumer + "<" + producer, number);
+        if (last != null && last >= number) {
+            violations.add(line("out of order: " + consumer + " got ", producer, number, " after " + last));
+        }
+    }
+
+    /**
+     * Records a delivery like {@link #received}, but does not check its order.
+     *
+     * @param consumer the consumer's name
+     * @param producer the producer's name
+     * @param number the message's number
+     * @param redelivered the message's JMSRedelivered
+     */
+    public synchronized void receivedInAnyOrder(String consumer, String producer, long number, boolean redelivered) {
         deliveries++;
-        Seen before = seen.computeIfAbsent(producer, p -> new HashMap<>()).computeIfAbsent(number, n -> new Seen());
+        Seen before = seen(producer, number);
         if (before.acknowledged) {
-            violations.add("acknowledged message came again: " + producer + "/" + number + " to " + consumer);
+            violations.add(line("acknowledged message came again: ", producer, number, " to " + consumer));
         }
         if (before.times > 0 && !redelivered) {
-            violations.add("seen before and not marked JMSRedelivered: " + producer + "/" + number + " to " + consumer);
+            violations.add(line("seen before and not marked JMSRedelivered: ", producer, number, " to " + consumer));
         }
         before.times++;
         before.acknowledging = false;
         if (redelivered) {
             redeliveries++;
-        }
-        if (before.times > 1 && redelivered) {
-            return; // an application has seen it before: redelivery may change the order (6.2.10)
-        }
-        Long last = lastInOrder.put(consumer + "<" + producer, number);
-        if (last != null && last >= number) {
-            violations.add("out of order: " + consumer + " got " + producer + "/" + number + " after " + last);
         }
     }
 
@@ -109,8 +138,7 @@ public final class DeliveryHistory {
      * @param number the message's number
      */
     public synchronized void acknowledging(String producer, long number) {
-        seen.computeIfAbsent(producer, p -> new HashMap<>()).computeIfAbsent(number, n -> new Seen()).acknowledging =
-                true;
+        seen(producer, number).acknowledging = true;
     }
 
     /**
@@ -120,8 +148,7 @@ public final class DeliveryHistory {
      * @param number the message's number
      */
     public synchronized void acknowledged(String producer, long number) {
-        seen.computeIfAbsent(producer, p -> new HashMap<>()).computeIfAbsent(number, n -> new Seen()).acknowledged =
-                true;
+        seen(producer, number).acknowledged = true;
     }
 
     /**
@@ -134,17 +161,19 @@ public final class DeliveryHistory {
     }
 
     /**
-     * The number of confirmed messages that are undelivered or unacknowledged.
+     * The number of messages that are confirmed and undelivered, or delivered and unacknowledged.
      *
      * @return 0 when everything has arrived
      */
     public synchronized long outstanding() {
-        long missing = 0;
+        long missing = seen.values().stream()
+                .flatMap(messages -> messages.values().stream())
+                .filter(Seen::mustComeAgain)
+                .count();
         for (var producer : sent.entrySet()) {
             Map<Long, Seen> got = seen.getOrDefault(producer.getKey(), Map.of());
             for (var message : producer.getValue().entrySet()) {
-                Seen arrived = got.get(message.getKey());
-                if (message.getValue().outcome == Outcome.CONFIRMED && (arrived == null || arrived.mustComeAgain())) {
+                if (message.getValue().outcome == Outcome.CONFIRMED && !got.containsKey(message.getKey())) {
                     missing++;
                 }
             }
@@ -166,7 +195,7 @@ public final class DeliveryHistory {
             Map<Long, Sent> known = sent.getOrDefault(producer.getKey(), new TreeMap<>());
             for (Long number : producer.getValue().keySet()) {
                 if (!known.containsKey(number)) {
-                    found.add("never sent, or sent by a call that never ended: " + producer.getKey() + "/" + number);
+                    found.add(line("never sent, or sent by a call that never ended: ", producer.getKey(), number, ""));
                 }
             }
         }
@@ -195,7 +224,16 @@ public final class DeliveryHistory {
                 + deliveries + " redeliveries=" + redeliveries + " outstanding=" + outstanding();
     }
 
-    private static void judge(String producer, Map<Long, Sent> messages, Map<Long, Seen> got, List<String> found) {
+    private Seen seen(String producer, long number) {
+        return seen.computeIfAbsent(producer, p -> new HashMap<>()).computeIfAbsent(number, n -> new Seen());
+    }
+
+    private String line(String before, String producer, long number, String after) {
+        String message = producer + "/" + number;
+        return before + message + after + details.apply(message);
+    }
+
+    private void judge(String producer, Map<Long, Sent> messages, Map<Long, Seen> got, List<String> found) {
         Map<Long, Integer> arrivedOf = new HashMap<>();
         Map<Long, Integer> sizeOf = new HashMap<>();
         for (var message : messages.entrySet()) {
@@ -203,14 +241,17 @@ public final class DeliveryHistory {
             boolean arrived = last != null;
             Sent record = message.getValue();
             if (last != null && last.mustComeAgain()) {
-                found.add("swallowed: " + producer + "/" + message.getKey()
-                        + " was seen, not acknowledged, and did not come again");
+                found.add(line(
+                        "swallowed: ",
+                        producer,
+                        message.getKey(),
+                        " was seen, not acknowledged, and did not come again"));
             }
             if (record.outcome == Outcome.CONFIRMED && !arrived) {
-                found.add("lost confirmed message " + producer + "/" + message.getKey());
+                found.add(line("lost confirmed message ", producer, message.getKey(), ""));
             }
             if (record.outcome == Outcome.ROLLED_BACK && arrived) {
-                found.add("rolled back and delivered: " + producer + "/" + message.getKey());
+                found.add(line("rolled back and delivered: ", producer, message.getKey(), ""));
             }
             if (record.transaction != 0) {
                 sizeOf.merge(record.transaction, 1, Integer::sum);

@@ -120,6 +120,26 @@ class DeliveryHistoryTest {
         assertThat(history.violations()).containsExactly("never sent, or sent by a call that never ended: p/9");
     }
 
+    @Test
+    void judgesAllButTheOrderOfDeliveriesInAnyOrder() {
+        for (int number : new int[] {2, 1}) {
+            history.sent("p", number, Outcome.CONFIRMED);
+            history.receivedInAnyOrder("c", "p", number, false);
+            history.acknowledged("p", number);
+        }
+        history.receivedInAnyOrder("d", "p", 1, true);
+
+        assertThat(history.violations()).containsExactly("acknowledged message came again: p/1 to d");
+    }
+
+    @Test
+    void waitsForAnUnacknowledgedMessageWhoseSendThrew() {
+        history.sent("p", 1, Outcome.UNKNOWN);
+        history.received("c", "p", 1, false);
+
+        assertThat(history.outstanding()).isEqualTo(1);
+    }
+
     private void consumed(String consumer, String producer, long number, boolean redelivered) {
         history.received(consumer, producer, number, redelivered);
         history.acknowledging(producer, number);
