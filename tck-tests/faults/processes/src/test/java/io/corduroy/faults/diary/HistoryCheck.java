@@ -2,6 +2,7 @@ package io.corduroy.faults.diary;
 
 import io.corduroy.faults.diary.Work.Outcome;
 import io.corduroy.faults.diary.Work.Receipt;
+import io.corduroy.harness.DeliveryHistory;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -11,11 +12,11 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
- * Checks the queues' guarantees against the diaries of all applications. A message is identified by its sender and an
- * increasing number.
+ * Replays the diaries of all applications into a {@link DeliveryHistory}, and adds two rules that need their sessions and
+ * transactions: no session gets a message twice without releasing it, and a transaction's receipts and sends count
+ * together. A message is identified by its sender and an increasing number.
  *
  * <p>All work must have ended: a message that has not been received counts as lost.
  */
@@ -28,10 +29,13 @@ public final class HistoryCheck {
         }
     }
 
-    private final List<Work> works;
     private final long beginNs;
     private final Map<String, Work> senders = new TreeMap<>();
     private final Map<String, List<Sight>> sights = new TreeMap<>();
+    /** By sender, the applications that have received its messages. */
+    private final Map<String, Set<String>> receivers = new HashMap<>();
+
+    private final DeliveryHistory history = new DeliveryHistory(this::story);
     private final List<String> violations = new ArrayList<>();
 
     /**
@@ -40,22 +44,25 @@ public final class HistoryCheck {
      * @param beginNs what times in texts are counted from
      */
     public HistoryCheck(List<Work> works, long beginNs) {
-        this.works = List.copyOf(works);
         this.beginNs = beginNs;
+        List<Sight> inTime = new ArrayList<>();
         for (Work work : works) {
             work.sent().forEach(message -> senders.put(message, work));
-            for (Receipt receipt : work.received()) {
-                sights.computeIfAbsent(receipt.message(), m -> new ArrayList<>())
-                        .add(new Sight(work, receipt));
-            }
+            work.received().forEach(receipt -> inTime.add(new Sight(work, receipt)));
         }
-        sights.values().forEach(seen -> seen.sort(Comparator.comparingLong(sight -> sight.receipt.atNs())));
-        senders.forEach(this::judgeSent);
-        sights.forEach(this::judgeSeen);
+        inTime.sort(Comparator.comparingLong(sight -> sight.receipt.atNs()));
+        for (Sight sight : inTime) {
+            String message = sight.receipt.message();
+            sights.computeIfAbsent(message, m -> new ArrayList<>()).add(sight);
+            receivers.computeIfAbsent(senderOf(message), who -> new HashSet<>()).add(sight.work.who());
+        }
+        senders.forEach(this::replaySend);
+        inTime.forEach(this::replayDelivery);
+        violations.addAll(history.violations());
+        sights.forEach(this::judgeRepeats);
         works.stream()
                 .filter(work -> work.transacted() && work.outcome() == Outcome.UNKNOWN)
                 .forEach(this::judgeWhole);
-        judgeOrder();
     }
 
     /** One line per violation, with all that is known of the message. */
@@ -65,22 +72,13 @@ public final class HistoryCheck {
 
     /** How many messages are certainly there and have not been consumed. */
     public long outstanding() {
-        return Stream.concat(senders.keySet().stream(), sights.keySet().stream())
-                .distinct()
-                .filter(message -> {
-                    List<Sight> seen = seen(message);
-                    Work sender = senders.get(message);
-                    return seen.isEmpty()
-                            ? sender != null && sender.outcome() == Outcome.DONE
-                            : remainsAfter(last(seen).work);
-                })
+        // A transaction that forwards a message leaves one, whichever way it is decided.
+        long forwarded = sights.values().stream()
+                .map(seen -> last(seen).work)
+                .filter(work ->
+                        work.outcome() == Outcome.UNKNOWN && !work.sent().isEmpty())
                 .count();
-    }
-
-    /** A transaction that forwards a message leaves one, whichever way it is decided. */
-    private static boolean remainsAfter(Work receiving) {
-        return receiving.outcome() == Outcome.UNDONE
-                || (receiving.outcome() == Outcome.UNKNOWN && !receiving.sent().isEmpty());
+        return history.outstanding() + forwarded;
     }
 
     /** For people: how much there was to judge. */
@@ -111,34 +109,47 @@ public final class HistoryCheck {
         return seen.get(seen.size() - 1);
     }
 
-    private void judgeSent(String message, Work sender) {
-        if (sender.outcome() == Outcome.DONE && seen(message).isEmpty()) {
-            found("confirmed and lost", message);
+    private void replaySend(String message, Work sender) {
+        history.sent(
+                senderOf(message),
+                numberOf(message),
+                switch (sender.outcome()) {
+                    case DONE -> DeliveryHistory.Outcome.CONFIRMED;
+                    case UNDONE -> DeliveryHistory.Outcome.ROLLED_BACK;
+                    case UNKNOWN -> DeliveryHistory.Outcome.UNKNOWN;
+                });
+    }
+
+    /**
+     * Order is judged for each sending session, but not at competing applications: messages prefetched by one that
+     * fails go to another, which may have received later ones (Jakarta Messaging 3.1, 4.1.2 leaves the distribution open).
+     */
+    private void replayDelivery(Sight sight) {
+        String message = sight.receipt.message();
+        String producer = senderOf(message);
+        long number = numberOf(message);
+        Work sender = senders.get(message);
+        if (sender == null || receivers.getOrDefault(producer, Set.of()).size() > 1) {
+            history.receivedInAnyOrder(sight.work.who(), producer, number, sight.receipt.again());
+        } else {
+            String consumer = sight.work.who() + " (from session " + sender.session() + ")";
+            history.received(consumer, producer, number, sight.receipt.again());
         }
-        if (sender.outcome() == Outcome.UNDONE && !seen(message).isEmpty()) {
-            found("rolled back or refused, and delivered", message);
+        switch (sight.work.outcome()) {
+            case DONE -> history.acknowledged(producer, number);
+            case UNKNOWN -> history.acknowledging(producer, number);
+            case UNDONE -> {}
         }
     }
 
-    private void judgeSeen(String message, List<Sight> seen) {
-        if (!senders.containsKey(message)) {
-            found("sent by nobody", message);
-        }
+    private void judgeRepeats(String message, List<Sight> seen) {
         for (int i = 1; i < seen.size(); i++) {
             Sight before = seen.get(i - 1);
             Sight next = seen.get(i);
-            if (!next.receipt.again()) {
-                found("seen before and not marked JMSRedelivered", message);
-            }
             boolean wasReleased = before.work.outcome() == Outcome.UNDONE && !before.work.equals(next.work);
             if (next.isBySameSession(before) && !wasReleased) {
                 found("given twice to a session that lived on", message);
-            } else if (before.work.outcome() == Outcome.DONE) {
-                found("acknowledged and delivered again", message);
             }
-        }
-        if (last(seen).work.outcome() == Outcome.UNDONE) {
-            found("given back and lost", message);
         }
     }
 
@@ -159,38 +170,12 @@ public final class HistoryCheck {
         }
     }
 
-    /**
-     * An application sees the messages of a sending session for the first time in send order, whatever JMSRedelivered says.
-     * Competing applications are not judged: messages prefetched by one that fails go to another, which may have
-     * received later ones (Jakarta Messaging 3.1, 4.1.2 leaves the distribution open).
-     */
-    private void judgeOrder() {
-        Map<String, Set<String>> receivers = new HashMap<>();
-        sights.forEach((message, seen) -> {
-            Set<String> ofSender = receivers.computeIfAbsent(senderOf(message), who -> new HashSet<>());
-            seen.forEach(sight -> ofSender.add(sight.work.who()));
-        });
-        Map<String, Long> latest = new HashMap<>();
-        for (Work work : works) {
-            for (Receipt receipt : work.received()) {
-                Work sender = senders.get(receipt.message());
-                if (sender == null
-                        || !seen(receipt.message()).get(0).receipt.equals(receipt)
-                        || receivers.getOrDefault(sender.who(), Set.of()).size() > 1) {
-                    continue;
-                }
-                long number = Long.parseLong(
-                        receipt.message().substring(receipt.message().lastIndexOf('/') + 1));
-                Long before = latest.put(work.who() + " " + sender.who() + " " + sender.session(), number);
-                if (before != null && before >= number) {
-                    found("out of order, after number " + before, receipt.message());
-                }
-            }
-        }
-    }
-
     private static String senderOf(String message) {
         return message.substring(0, message.lastIndexOf('/'));
+    }
+
+    private static long numberOf(String message) {
+        return Long.parseLong(message.substring(message.lastIndexOf('/') + 1));
     }
 
     // In words

@@ -1,7 +1,7 @@
 package io.corduroy.faults.interleavings;
 
 import io.corduroy.faults.interleavings.Ledger.Received;
-import io.corduroy.faults.interleavings.Ledger.Sent;
+import io.corduroy.harness.DeliveryHistory.Outcome;
 import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
 import jakarta.jms.Message;
@@ -67,7 +67,7 @@ final class ContextWork extends Work {
             }
             context.createProducer().send(randomQueue(), message);
             if (!isTransacted()) {
-                ledger.sent(List.of(message.getText()), Sent.CONFIRMED, name);
+                ledger.sent(List.of(message.getText()), Outcome.CONFIRMED, name);
             }
         });
     }
@@ -78,7 +78,7 @@ final class ContextWork extends Work {
             List<String> all = inTransaction;
             inTransaction = new ArrayList<>();
             if (settles ? settle("commit", context::commit) : release("rollback", context::rollback)) {
-                ledger.sent(all, settles ? Sent.CONFIRMED : Sent.ROLLED_BACK, name);
+                ledger.sent(all, settles ? Outcome.CONFIRMED : Outcome.ROLLED_BACK, name);
             }
         } else if (holdsAny() && settles) {
             settle("acknowledge", context::acknowledge);

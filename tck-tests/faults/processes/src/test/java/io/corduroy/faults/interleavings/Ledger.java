@@ -1,37 +1,35 @@
 package io.corduroy.faults.interleavings;
 
+import io.corduroy.harness.DeliveryHistory;
+import io.corduroy.harness.DeliveryHistory.Outcome;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BiConsumer;
 
 /**
- * What became of each message, as the applications know it, in the order in which they came to know. Judges at once what may never
- * be, and in the end whether anything is missing.
+ * Collects what the applications report about each message, and replays it into a {@link DeliveryHistory}. Two
+ * applications may report in another order than that in which they were given a message, so its deliveries are sorted by
+ * JMSXDeliveryCount, which must be unique and agree with JMSRedelivered. Thread-safe.
  */
 final class Ledger {
 
-    enum Sent {
-        /** The send has thrown, or its outcome was never told. */
-        UNKNOWN,
-        CONFIRMED,
-        ROLLED_BACK
-    }
+    private record Delivery(String by, boolean marked) {}
 
     private static final class Entry {
-        Sent sent = Sent.UNKNOWN;
-        /** Values of JMSXDeliveryCount that were seen. */
-        final Set<Integer> seen = new HashSet<>();
+        Outcome sent = Outcome.UNKNOWN;
+        /** By delivery count. */
+        final SortedMap<Integer, Delivery> deliveries = new TreeMap<>();
 
-        /** The delivery that was acknowledged; 0: none. */
-        int acknowledged;
-
-        boolean maybeAcknowledged;
+        final Set<Integer> acknowledgingCounts = new HashSet<>();
+        final Set<Integer> acknowledgedCounts = new HashSet<>();
         final List<String> history = new ArrayList<>();
     }
 
@@ -71,43 +69,29 @@ final class Ledger {
         }
     }
 
-    void sent(Collection<String> ids, Sent outcome, String by) {
+    void sent(Collection<String> ids, Outcome outcome, String by) {
         for (String id : ids) {
             Entry entry = entry(id);
             synchronized (entry) {
                 entry.sent = outcome;
                 note(entry, outcome + " by " + by);
-                if (outcome == Sent.ROLLED_BACK && !entry.seen.isEmpty()) {
-                    violations.add(id + " was rolled back and delivered: " + entry.history);
-                }
             }
         }
     }
 
-    // Receiving. Two applications may come here in another order than that in which they were given a message: its
-    // count tells.
+    // Receiving
 
     void received(Received message, boolean marked, String by) {
         Entry entry = entry(message.id());
         synchronized (entry) {
             int count = message.deliveryCount();
             note(entry, "received, count " + count + (marked ? " marked, " : ", ") + "by " + by);
-            if (entry.sent == Sent.ROLLED_BACK) {
-                violations.add(message.id() + " was rolled back and delivered: " + entry.history);
-            }
             if (marked != count > 1) {
                 violations.add(message.id() + " has a mark that its count contradicts: " + entry.history);
             }
-            if (!entry.seen.add(count)) {
+            if (entry.deliveries.putIfAbsent(count, new Delivery(by, marked)) != null) {
                 violations.add(message.id() + " was seen twice with the same count: " + entry.history);
             }
-            requireLast(message.id(), entry);
-        }
-    }
-
-    private void requireLast(String id, Entry entry) {
-        if (entry.acknowledged > 0 && entry.seen.stream().anyMatch(count -> count > entry.acknowledged)) {
-            violations.add(id + " was acknowledged and delivered again: " + entry.history);
         }
     }
 
@@ -115,18 +99,14 @@ final class Ledger {
     void acknowledging(Collection<Received> messages) {
         forEach(messages, (message, entry) -> {
             note(entry, "acknowledging");
-            entry.maybeAcknowledged = true;
+            entry.acknowledgingCounts.add(message.deliveryCount());
         });
     }
 
     void acknowledged(Collection<Received> messages, String by) {
         forEach(messages, (message, entry) -> {
             note(entry, "acknowledged, count " + message.deliveryCount() + ", by " + by);
-            if (entry.acknowledged > 0) {
-                violations.add(message.id() + " was acknowledged twice: " + entry.history);
-            }
-            entry.acknowledged = message.deliveryCount();
-            requireLast(message.id(), entry);
+            entry.acknowledgedCounts.add(message.deliveryCount());
         });
     }
 
@@ -146,34 +126,42 @@ final class Ledger {
 
     // The end
 
-    /** Whether every confirmed message is known or presumed to be acknowledged. */
+    /** Whether every confirmed or delivered message is known or presumed to be acknowledged. */
     boolean isComplete() {
-        return entries.values().stream().noneMatch(Ledger::isOwed);
-    }
-
-    private static boolean isOwed(Entry entry) {
-        synchronized (entry) {
-            return entry.sent == Sent.CONFIRMED && entry.acknowledged == 0 && !entry.maybeAcknowledged;
-        }
+        return replay().outstanding() == 0;
     }
 
     /** Everything that is left has been received and acknowledged. */
     List<String> judge() {
+        List<String> all = new ArrayList<>(violations);
+        all.addAll(replay().violations());
+        return all;
+    }
+
+    private DeliveryHistory replay() {
+        DeliveryHistory history = new DeliveryHistory(this::details);
         entries.forEach((id, entry) -> {
-            if (isOwed(entry)) {
-                violations.add(id + " was confirmed and is lost: " + entry.history);
+            String producer = id.substring(0, id.lastIndexOf('/'));
+            long number = Long.parseLong(id.substring(producer.length() + 1));
+            synchronized (entry) {
+                history.sent(producer, number, entry.sent);
+                entry.deliveries.forEach((count, delivery) -> {
+                    history.receivedInAnyOrder(delivery.by, producer, number, delivery.marked);
+                    if (entry.acknowledgedCounts.contains(count)) {
+                        history.acknowledged(producer, number);
+                    } else if (entry.acknowledgingCounts.contains(count)) {
+                        history.acknowledging(producer, number);
+                    }
+                });
             }
         });
-        return List.copyOf(violations);
+        return history;
     }
 
-    long confirmed() {
-        return entries.values().stream()
-                .filter(entry -> entry.sent == Sent.CONFIRMED)
-                .count();
-    }
-
-    long acknowledgedCount() {
-        return entries.values().stream().filter(entry -> entry.acknowledged > 0).count();
+    private String details(String id) {
+        Entry entry = entry(id);
+        synchronized (entry) {
+            return ": " + entry.history;
+        }
     }
 }

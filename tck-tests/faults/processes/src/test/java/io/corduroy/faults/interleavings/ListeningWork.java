@@ -1,7 +1,7 @@
 package io.corduroy.faults.interleavings;
 
 import io.corduroy.faults.interleavings.Ledger.Received;
-import io.corduroy.faults.interleavings.Ledger.Sent;
+import io.corduroy.harness.DeliveryHistory.Outcome;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;
@@ -113,7 +113,7 @@ final class ListeningWork extends Work {
             }
             producer.send(randomQueue(), message);
             if (!isTransacted()) {
-                ledger.sent(List.of(message.getText()), Sent.CONFIRMED, name);
+                ledger.sent(List.of(message.getText()), Outcome.CONFIRMED, name);
             }
         });
     }
@@ -123,7 +123,7 @@ final class ListeningWork extends Work {
         inTransaction = new ArrayList<>();
         boolean done = commit ? settle("commit", session()::commit) : release("rollback", session()::rollback);
         if (done) {
-            ledger.sent(all, commit ? Sent.CONFIRMED : Sent.ROLLED_BACK, name);
+            ledger.sent(all, commit ? Outcome.CONFIRMED : Outcome.ROLLED_BACK, name);
         }
     }
 }

@@ -1,6 +1,6 @@
 package io.corduroy.faults.interleavings;
 
-import io.corduroy.faults.interleavings.Ledger.Sent;
+import io.corduroy.harness.DeliveryHistory.Outcome;
 import jakarta.jms.CompletionListener;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
@@ -65,7 +65,7 @@ final class SendingWork extends Work {
         if (isTransacted()) {
             inTransaction.add(id);
         } else {
-            ledger.sent(List.of(id), Sent.CONFIRMED, name);
+            ledger.sent(List.of(id), Outcome.CONFIRMED, name);
         }
     }
 
@@ -93,7 +93,7 @@ final class SendingWork extends Work {
         @Override
         public void onCompletion(Message message) {
             if (!isTransacted()) {
-                ledger.sent(List.of(id), Sent.CONFIRMED, name);
+                ledger.sent(List.of(id), Outcome.CONFIRMED, name);
             }
             beARascal();
             application.count("completions");
@@ -151,7 +151,7 @@ final class SendingWork extends Work {
         });
         if (done) {
             requireComplete(commit ? "commit" : "rollback");
-            ledger.sent(all, commit ? Sent.CONFIRMED : Sent.ROLLED_BACK, name);
+            ledger.sent(all, commit ? Outcome.CONFIRMED : Outcome.ROLLED_BACK, name);
             application.count(commit ? "commits of sends" : "rollbacks of sends");
         }
     }

@@ -130,7 +130,7 @@ abstract class Work implements Runnable {
     }
 
     TextMessage message() throws JMSException {
-        String id = name + "#" + ++sent;
+        String id = name + "/" + ++sent;
         TextMessage message = createText(id);
         if (random.nextInt(4) == 0) {
             message.setStringProperty("JMSXGroupID", "g" + random.nextInt(3));

@@ -99,22 +99,22 @@ final class Operator implements AutoCloseable {
     }
 
     void check(Model model) throws JMSException {
-        List<Integer> output = new ArrayList<>();
         for (Queue queue : outputs) {
-            output.addAll(drain(session.createConsumer(queue), 0));
+            drain(session.createConsumer(queue), 0, model, Model.OUTPUT);
         }
-        model.check(drain(consume(session, null), model.availableCount()), output);
+        drain(consume(session, null), model.availableCount(), model, Model.INPUT);
+        model.check();
         session.commit();
     }
 
-    private static List<Integer> drain(MessageConsumer consumer, int expectedCount) throws JMSException {
-        List<Integer> numbers = new ArrayList<>();
-        while (true) {
-            Message next = numbers.size() < expectedCount ? consumer.receive(WAIT_MS) : consumer.receiveNoWait();
+    private static void drain(MessageConsumer consumer, int expectedCount, Model model, String producer)
+            throws JMSException {
+        for (int count = 0; ; count++) {
+            Message next = count < expectedCount ? consumer.receive(WAIT_MS) : consumer.receiveNoWait();
             if (next == null) {
-                return numbers;
+                return;
             }
-            numbers.add(Model.numberOf(next));
+            model.onDrained(producer, next);
         }
     }
 
