@@ -156,6 +156,7 @@ class BlockedProducerTest {
             return null;
         });
         awaitBlocked(how);
+        awaitMore(how, "messages", LIMIT - 1); // a producer is blocked before the sends ahead of it are stored
 
         assertThat(stat(how, "messages")).isEqualTo(LIMIT);
         assertReceives(how, count, transacted ? LIMIT + 4 : LIMIT);

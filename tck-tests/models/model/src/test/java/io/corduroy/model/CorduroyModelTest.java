@@ -14,8 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Compares Corduroy with the model. The deployments share {@code model.histories}, and each has seeds of its own. */
 @Tag("slow")
 class CorduroyModelTest {
-    private static final int HISTORIES =
-            Integer.getInteger("model.histories", Integer.getInteger("model.corduroy-histories", Sizes.of(120, 600)));
+    private static final int HISTORIES = Integer.getInteger("model.histories", Sizes.of(120, 600));
 
     /** Keeps the patterns below their limit, and the data directory small. */
     private static final int PER_SERVER = 2000;

@@ -21,8 +21,8 @@ final class Findings implements Consumer<Run> {
     static final int CONCURRENCY = Integer.getInteger("model.concurrency", 16);
 
     private static final @Nullable Long SEED = Long.getLong("model.seed");
-    private static final long SLOW_MS = Long.getLong("model.slow", 60_000);
-    private static final int DETAILED = Integer.getInteger("model.reports", 5);
+    private static final long SLOW_MS = 60_000;
+    private static final int DETAILED = 5;
 
     static {
         // Clients log each exception that a listener throws on purpose. Servers log to files of their own.

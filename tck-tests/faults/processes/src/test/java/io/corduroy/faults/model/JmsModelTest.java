@@ -49,11 +49,11 @@ import org.slf4j.LoggerFactory;
 class JmsModelTest {
     private static final int HISTORIES = Integer.getInteger("histories", 120);
     private static final long FIRST_SEED = Long.getLong("model.seed", 1);
-    private static final int CONCURRENCY = Integer.getInteger("model.threads", 24);
-    private static final int MAX_FAILURES = Integer.getInteger("model.failures", 10);
+    private static final int CONCURRENCY = 24;
+    private static final int MAX_FAILURES = 10;
 
     /** 0 runs without the option, as clients that predate it have to. */
-    private static final int SEND_TIMEOUT_MS = Integer.getInteger("model.sendTimeoutMs", 2);
+    private static final int SEND_TIMEOUT_MS = 2;
 
     private static final String EMBEDDED = "corduroy:embedded:?node.name=model&node.id=7101&node.partitions=4";
 

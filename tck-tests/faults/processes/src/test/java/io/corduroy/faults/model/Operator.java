@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /** Prepares and inspects the destinations of one history over an undisturbed connection. */
 final class Operator implements AutoCloseable {
     static final int INPUT_COUNT = 6;
-    static final long WAIT_MS = Long.getLong("model.waitMs", 20_000);
+    static final long WAIT_MS = 20_000;
 
     final Destination input;
     final List<Queue> outputs;
