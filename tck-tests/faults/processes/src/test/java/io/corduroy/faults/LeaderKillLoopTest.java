@@ -16,10 +16,10 @@ import org.junit.jupiter.api.Timeout;
 /**
  * Three servers replicate everything and are killed in turn with −9 while applications work.
  *
- * <p>The long run: {@code mvn -pl tck-tests/faults/processes -am verify -DleaderKills=200 -Dtest=LeaderKillLoopTest
+ * <p>The long run: {@code mvn -Pfull -pl tck-tests/faults/processes -am verify -DleaderKills=200 -Dtest=LeaderKillLoopTest
  * -Dsurefire.failIfNoSpecifiedTests=false}.
  */
-@Tag("slow")
+@Tag("full")
 class LeaderKillLoopTest {
 
     private static final int KILLS = Integer.getInteger("leaderKills", 4);

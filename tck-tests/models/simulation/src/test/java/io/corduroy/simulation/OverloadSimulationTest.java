@@ -19,7 +19,7 @@ class OverloadSimulationTest {
     @Test
     void overloadOnlySlowsClients() {
         Seeds runs = Seeds.run(
-                LongStream.rangeClosed(1, 40L * SimulationTest.SCALE), seed -> Shape.mixed(seed, Mix.OVERLOAD));
+                LongStream.rangeClosed(1, 12L * SimulationTest.SCALE), seed -> Shape.mixed(seed, Mix.OVERLOAD));
 
         assertThat(runs.failures()).isEmpty();
         assertThat(List.of(

@@ -60,6 +60,7 @@ final class ReleasedClientTest {
 
     @ParameterizedTest
     @EnumSource(names = {"FIRST", "SEVENTH"})
+    @Tag("full")
     void anOlderClientAndCommandAreRefusedAtOnceWithTheUpgradeStep(Release release) throws Exception {
         Build older = release.build();
         try (BrokerProcess server = current.server(directory.resolve("data"))) {

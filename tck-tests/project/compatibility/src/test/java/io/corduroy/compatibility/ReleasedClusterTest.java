@@ -15,7 +15,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** A rolling upgrade from the previous release under load, with clients of both builds at every stage. */
 @Timeout(1800)
 @Tag("full")
-@Tag("ci")
 final class ReleasedClusterTest {
     private final Build current = Build.current();
     private final List<Listeners> listeners = List.of(Listeners.reserve(), Listeners.reserve(), Listeners.reserve());

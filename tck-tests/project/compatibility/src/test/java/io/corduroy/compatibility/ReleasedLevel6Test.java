@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The data that releases write from 0.6.0 on, as far as a {@link Workload} cannot leave it on any server. */
 @Timeout(1800)
-@Tag("slow")
+@Tag("full")
 final class ReleasedLevel6Test {
     private static final long TIMEOUT_MS = 60_000;
     private static final String QUEUE = "orders";

@@ -134,6 +134,7 @@ class WalkthroughTest {
 
     /** A folder stands in for the image, and this test's user for the image's. */
     @Test
+    @Tag("full")
     void theDockerfileInstallsAndStartsAServer(@TempDir(factory = OutsideCheckout.class) Path image) throws Exception {
         String name = "corduroy-" + System.getProperty("corduroy.version");
         shell("tar --strip-components=1 -xzf \"$CHECKOUT\"/jms-provider/distribution/target/" + name + ".tar.gz");
