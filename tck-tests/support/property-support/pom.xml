@@ -26,7 +26,7 @@
                 <version>${project.version}</version>
                 <executions>
                     <execution>
-                        <phase>verify</phase>
+                        <phase>compile</phase>
                         <goals>
                             <goal>start</goal>
                         </goals>

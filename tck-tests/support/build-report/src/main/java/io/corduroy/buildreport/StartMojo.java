@@ -8,6 +8,9 @@ import org.slf4j.event.Level;
 
 /** Replaces Maven's own report with a {@link Report} for the rest of the build. */
 public final class StartMojo extends AbstractMojo {
+    /** {@code .mvn/jvm.config} silences this package, because Maven prints 350 lines before this plugin is built. */
+    private static final String MAVENS_REPORT = "org.apache.maven.cli.event";
+
     private @Nullable MavenSession session; // set by Maven
 
     /** For Maven. */
@@ -16,10 +19,14 @@ public final class StartMojo extends AbstractMojo {
     @Override
     public void execute() {
         MavenSession build = Objects.requireNonNull(session);
-        if (needsUsualOutput(build)) {
+        if (!getLog().isInfoEnabled()) {
             return;
         }
         try {
+            if (needsUsualOutput(build)) {
+                LogLevels.set(MAVENS_REPORT, Level.INFO);
+                return;
+            }
             LogLevels.set("org", Level.WARN);
             // Surefire warns of every class with a test that does not apply. The report counts those tests.
             LogLevels.set("org.apache.maven.plugin.surefire", Level.ERROR);
@@ -35,7 +42,6 @@ public final class StartMojo extends AbstractMojo {
         return System.getenv("CI") != null
                 || System.getProperty("maven.ext.class.path") != null
                 || build.getUserProperties().containsKey("test")
-                || getLog().isDebugEnabled()
-                || !getLog().isInfoEnabled();
+                || getLog().isDebugEnabled();
     }
 }
