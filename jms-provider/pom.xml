@@ -17,19 +17,19 @@
         <module>selector</module>
         <module>broker</module>
         <module>server</module>
-        <module>client-engine</module>
-        <module>client</module>
-        <module>client-javax</module>
-        <module>client-shaded</module>
-        <module>http</module>
-        <module>kafka</module>
-        <module>gateway</module>
-        <module>openwire</module>
-        <module>amqp</module>
-        <module>stomp</module>
-        <module>artemis</module>
+        <module>client/engine</module>
+        <module>client/jms</module>
+        <module>client/javax</module>
+        <module>client/shaded</module>
+        <module>listeners/http</module>
+        <module>listeners/kafka</module>
+        <module>listeners/gateway</module>
+        <module>listeners/openwire</module>
+        <module>listeners/amqp</module>
+        <module>listeners/stomp</module>
+        <module>listeners/artemis</module>
         <module>cli</module>
-        <module>spring-boot-starter</module>
+        <module>client/spring-boot-starter</module>
         <module>junit</module>
         <module>distribution</module>
     </modules>

@@ -132,7 +132,7 @@
                             <transformDirectory>${project.build.testOutputDirectory}</transformDirectory>
                             <rules>
                                 <renames>
-                                    <rename>../../../jms-provider/client-javax/to-javax.properties</rename>
+                                    <rename>../../../jms-provider/client/javax/to-javax.properties</rename>
                                 </renames>
                             </rules>
                         </configuration>
@@ -156,7 +156,7 @@
                     <systemPropertyVariables>
                         <conformance.providers>${conformance.providers}</conformance.providers>
                         <jakarta.interface>${project.build.directory}/jakarta/jakarta.jms-api-${jms-api.version}.jar</jakarta.interface>
-                        <jakarta.client>${project.basedir}/../../../jms-provider/client/target/classes</jakarta.client>
+                        <jakarta.client>${project.basedir}/../../../jms-provider/client/jms/target/classes</jakarta.client>
                         <jakarta.tests>${project.basedir}/../conformance/target/test-classes</jakarta.tests>
                     </systemPropertyVariables>
                 </configuration>

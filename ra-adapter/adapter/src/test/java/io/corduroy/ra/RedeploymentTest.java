@@ -44,7 +44,7 @@ class RedeploymentTest {
 
     /** What is in the adapter's archive; its logging is the server's affair. */
     private static final Pattern ARCHIVE = Pattern.compile(
-            ".*/(ra-adapter/adapter|jms-provider/(client|client-engine|protocol)|cluster/transport)/target/classes"
+            ".*/(ra-adapter/adapter|jms-provider/(client/jms|client/engine|protocol)|cluster/transport)/target/classes"
                     + "|.*/(corduroy-client|corduroy-protocol|corduroy-transport|netty|slf4j|lz4-java)-[^/]*");
 
     private static final Pattern APPLICATION = Pattern.compile(".*/ra-adapter/adapter/target/test-classes");

@@ -15,7 +15,7 @@ class ModuleDescriptorsTest {
 
     @Test
     void theModulesThatClientAndServerShareExportEveryPackage() throws IOException {
-        for (String module : List.of("protocol", "client-engine")) {
+        for (String module : List.of("protocol", "client/engine")) {
             Path sources = Path.of("../../../jms-provider", module, "src/main/java");
             try (Stream<Path> files = Files.walk(sources)) {
                 List<String> exports = files.filter(Files::isRegularFile)

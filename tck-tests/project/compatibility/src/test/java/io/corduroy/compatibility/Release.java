@@ -64,7 +64,7 @@ enum Release {
     List<String> libraries() {
         return this == FIRST
                 ? List.of("ra-adapter/adapter")
-                : List.of("ra-adapter/adapter", "jms-provider/junit", "jms-provider/spring-boot-starter");
+                : List.of("ra-adapter/adapter", "jms-provider/junit", "jms-provider/client/spring-boot-starter");
     }
 
     /** The release's command, compiled from the git history. Its jar also has the classes of {@link #libraries}. */

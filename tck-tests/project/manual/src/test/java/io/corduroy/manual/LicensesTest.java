@@ -41,9 +41,9 @@ class LicensesTest {
             strings = {
                 "jms-provider/distribution/target/corduroy-VERSION.zip",
                 "jms-provider/cli/target/corduroy.jar",
-                "jms-provider/client/target/corduroy-client-VERSION.jar",
-                "jms-provider/client-shaded/jakarta/target/corduroy-client-shaded-VERSION.jar",
-                "jms-provider/client-shaded/javax/target/corduroy-client-javax-shaded-VERSION.jar",
+                "jms-provider/client/jms/target/corduroy-client-VERSION.jar",
+                "jms-provider/client/shaded/jakarta/target/corduroy-client-shaded-VERSION.jar",
+                "jms-provider/client/shaded/javax/target/corduroy-client-javax-shaded-VERSION.jar",
                 "ra-adapter/archive/target/corduroy-ra.rar",
                 "ra-adapter/archive-javax/target/corduroy-ra-javax.rar"
             })
