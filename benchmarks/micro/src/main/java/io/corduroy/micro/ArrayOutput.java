@@ -1,7 +1,7 @@
 package io.corduroy.micro;
 
-import io.corduroy.transport.FrameCodec;
-import io.corduroy.transport.FrameOutput;
+import io.corduroy.transport.codec.FrameCodec;
+import io.corduroy.transport.codec.FrameOutput;
 import java.nio.ByteBuffer;
 
 /** Writes a frame's header into a reused array. Payloads are only referenced, as in the transport. */

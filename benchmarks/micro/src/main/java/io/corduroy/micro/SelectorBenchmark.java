@@ -1,7 +1,7 @@
 package io.corduroy.micro;
 
 import io.corduroy.broker.record.MessageRecord;
-import io.corduroy.broker.state.SelectorView;
+import io.corduroy.broker.state.selector.SelectorView;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.selector.Selector;
 import io.corduroy.selector.SelectorException;

@@ -1,7 +1,7 @@
 package io.corduroy.membership;
 
 import io.corduroy.transport.NameLookups;
-import io.corduroy.transport.TaskGuard;
+import io.corduroy.transport.loop.TaskGuard;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

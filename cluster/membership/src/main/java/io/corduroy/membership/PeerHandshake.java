@@ -1,9 +1,9 @@
 package io.corduroy.membership;
 
 import io.corduroy.transport.LinkOptions;
-import io.corduroy.transport.ReloadingTls;
-import io.corduroy.transport.SharedSecret;
-import io.corduroy.transport.TlsOptions;
+import io.corduroy.transport.secret.SharedSecret;
+import io.corduroy.transport.tls.ReloadingTls;
+import io.corduroy.transport.tls.TlsOptions;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

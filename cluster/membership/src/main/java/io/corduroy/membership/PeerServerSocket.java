@@ -1,6 +1,6 @@
 package io.corduroy.membership;
 
-import io.corduroy.transport.TaskGuard;
+import io.corduroy.transport.loop.TaskGuard;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.Socket;

@@ -1,6 +1,6 @@
 package io.corduroy.membership;
 
-import io.corduroy.transport.StrangerException;
+import io.corduroy.transport.secret.StrangerException;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -1,5 +1,8 @@
 package io.corduroy.transport;
 
+import io.corduroy.transport.codec.FrameBatch;
+import io.corduroy.transport.codec.FrameCodec;
+import io.corduroy.transport.loop.JdkChannel;
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslHandler;
 import java.io.IOException;

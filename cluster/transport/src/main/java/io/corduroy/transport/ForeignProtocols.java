@@ -1,5 +1,6 @@
 package io.corduroy.transport;
 
+import io.corduroy.transport.secret.Challenge;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 

@@ -1,5 +1,7 @@
 package io.corduroy.transport;
 
+import io.corduroy.transport.codec.MalformedFrameException;
+import io.corduroy.transport.loop.SpareBuffer;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import java.nio.ByteBuffer;

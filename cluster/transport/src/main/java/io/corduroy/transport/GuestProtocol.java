@@ -1,5 +1,6 @@
 package io.corduroy.transport;
 
+import io.corduroy.transport.loop.NettyLoop;
 import java.util.function.Function;
 
 /**

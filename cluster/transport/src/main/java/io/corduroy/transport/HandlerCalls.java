@@ -1,5 +1,6 @@
 package io.corduroy.transport;
 
+import io.corduroy.transport.loop.Log;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;

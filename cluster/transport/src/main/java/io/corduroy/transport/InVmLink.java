@@ -1,6 +1,11 @@
 package io.corduroy.transport;
 
 import io.corduroy.transport.CloseReason.Kind;
+import io.corduroy.transport.codec.FrameCodec;
+import io.corduroy.transport.loop.Cancellable;
+import io.corduroy.transport.loop.Log;
+import io.corduroy.transport.loop.Loop;
+import io.corduroy.transport.loop.NettyLoop;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;

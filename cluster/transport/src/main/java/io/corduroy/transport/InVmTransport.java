@@ -1,6 +1,10 @@
 package io.corduroy.transport;
 
 import io.corduroy.transport.CloseReason.Kind;
+import io.corduroy.transport.codec.FrameCodec;
+import io.corduroy.transport.loop.Loop;
+import io.corduroy.transport.loop.Loops;
+import io.corduroy.transport.loop.NettyLoop;
 import java.io.IOException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;

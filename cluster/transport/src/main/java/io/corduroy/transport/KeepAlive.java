@@ -1,5 +1,6 @@
 package io.corduroy.transport;
 
+import io.corduroy.transport.loop.Sockets;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.epoll.EpollChannelOption;

@@ -1,5 +1,7 @@
 package io.corduroy.transport;
 
+import io.corduroy.transport.loop.Cancellable;
+import io.corduroy.transport.loop.Loop;
 import org.jspecify.annotations.Nullable;
 
 /**

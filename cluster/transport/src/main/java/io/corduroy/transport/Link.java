@@ -1,5 +1,9 @@
 package io.corduroy.transport;
 
+import io.corduroy.transport.budget.DispatchRoom;
+import io.corduroy.transport.codec.FrameCodec;
+import io.corduroy.transport.loop.Loop;
+import io.corduroy.transport.loop.Loops;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;

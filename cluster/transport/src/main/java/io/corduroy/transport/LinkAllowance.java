@@ -1,5 +1,11 @@
 package io.corduroy.transport;
 
+import io.corduroy.transport.budget.BufferBudget;
+import io.corduroy.transport.budget.InputBudget;
+import io.corduroy.transport.loop.Cancellable;
+import io.corduroy.transport.loop.InputShares;
+import io.corduroy.transport.loop.InputTurn;
+import io.corduroy.transport.loop.NettyLoop;
 import org.jspecify.annotations.Nullable;
 
 /**

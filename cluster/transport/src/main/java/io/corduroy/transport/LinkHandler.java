@@ -1,5 +1,7 @@
 package io.corduroy.transport;
 
+import io.corduroy.transport.budget.DispatchRoom;
+
 /**
  * Receives a link's events on its loop: {@link #onOpen} first and {@link #onClosed} last, once each. A link that could
  * not be opened only gets {@code onClosed}.

@@ -1,5 +1,7 @@
 package io.corduroy.transport;
 
+import io.corduroy.transport.secret.SharedSecret;
+import io.corduroy.transport.tls.TlsOptions;
 import java.util.Objects;
 import java.util.Optional;
 

@@ -1,5 +1,7 @@
 package io.corduroy.transport;
 
+import io.corduroy.transport.loop.Log;
+import io.corduroy.transport.loop.SharedThread;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.List;

@@ -1,5 +1,8 @@
 package io.corduroy.transport;
 
+import io.corduroy.transport.budget.BufferBudget;
+import io.corduroy.transport.loop.Loops;
+import io.corduroy.transport.loop.NettyLoop;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.function.Function;

@@ -1,5 +1,6 @@
 package io.corduroy.transport;
 
+import io.corduroy.transport.loop.Log;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.OptionalLong;

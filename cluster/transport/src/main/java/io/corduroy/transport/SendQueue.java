@@ -1,5 +1,6 @@
 package io.corduroy.transport;
 
+import io.corduroy.transport.budget.BufferBudget;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;

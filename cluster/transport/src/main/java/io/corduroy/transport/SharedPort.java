@@ -1,5 +1,8 @@
 package io.corduroy.transport;
 
+import io.corduroy.transport.codec.ByteStream;
+import io.corduroy.transport.codec.MalformedFrameException;
+import io.corduroy.transport.loop.Loops;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;

@@ -1,5 +1,8 @@
 package io.corduroy.transport;
 
+import io.corduroy.transport.codec.MalformedFrameException;
+import io.corduroy.transport.loop.NettyLoop;
+import io.corduroy.transport.secret.SecretHandler;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFuture;

@@ -1,5 +1,7 @@
 package io.corduroy.transport;
 
+import io.corduroy.transport.loop.Loops;
+import io.corduroy.transport.loop.NettyLoop;
 import io.netty.bootstrap.ServerBootstrapConfig;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;

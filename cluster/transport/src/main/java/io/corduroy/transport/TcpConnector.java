@@ -1,6 +1,9 @@
 package io.corduroy.transport;
 
 import io.corduroy.transport.CloseReason.Kind;
+import io.corduroy.transport.loop.JdkChannel;
+import io.corduroy.transport.loop.Log;
+import io.corduroy.transport.loop.NettyLoop;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFactory;

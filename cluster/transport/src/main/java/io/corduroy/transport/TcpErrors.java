@@ -1,6 +1,8 @@
 package io.corduroy.transport;
 
 import io.corduroy.transport.CloseReason.Kind;
+import io.corduroy.transport.secret.StrangerException;
+import io.corduroy.transport.tls.TlsOptions;
 import io.netty.handler.codec.DecoderException;
 import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.SslHandshakeTimeoutException;

@@ -1,6 +1,14 @@
 package io.corduroy.transport;
 
 import io.corduroy.transport.CloseReason.Kind;
+import io.corduroy.transport.budget.BufferBudget;
+import io.corduroy.transport.budget.DispatchRoom;
+import io.corduroy.transport.codec.FrameCodec;
+import io.corduroy.transport.loop.Cancellable;
+import io.corduroy.transport.loop.IdleTimer;
+import io.corduroy.transport.loop.Log;
+import io.corduroy.transport.loop.Loop;
+import io.corduroy.transport.loop.NettyLoop;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.socket.ChannelOutputShutdownException;

@@ -1,5 +1,6 @@
 package io.corduroy.transport;
 
+import io.corduroy.transport.loop.Loops;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import java.net.InetSocketAddress;

@@ -1,5 +1,9 @@
 package io.corduroy.transport;
 
+import io.corduroy.transport.codec.FrameCodec;
+import io.corduroy.transport.codec.MalformedFrameException;
+import io.corduroy.transport.loop.InputTurn;
+import io.corduroy.transport.loop.Log;
 import io.netty.buffer.ByteBuf;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;

@@ -1,6 +1,13 @@
 package io.corduroy.transport;
 
 import io.corduroy.transport.Link.WriteOutcome;
+import io.corduroy.transport.budget.BufferBudget;
+import io.corduroy.transport.codec.FrameBatch;
+import io.corduroy.transport.codec.FrameCodec;
+import io.corduroy.transport.loop.Log;
+import io.corduroy.transport.loop.NettyLoop;
+import io.corduroy.transport.loop.OutputTurn;
+import io.corduroy.transport.loop.Sockets;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundBuffer;

@@ -1,5 +1,13 @@
 package io.corduroy.transport;
 
+import io.corduroy.transport.budget.BufferBudget;
+import io.corduroy.transport.codec.FrameCodec;
+import io.corduroy.transport.loop.Loop;
+import io.corduroy.transport.loop.Loops;
+import io.corduroy.transport.loop.NettyLoop;
+import io.corduroy.transport.secret.SecretHandler;
+import io.corduroy.transport.secret.SharedSecret;
+import io.corduroy.transport.tls.ReloadingTls;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;

@@ -3,6 +3,12 @@ package io.corduroy.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.transport.channel.MultiplexedTransport;
+import io.corduroy.transport.codec.FrameCodec;
+import io.corduroy.transport.codec.FrameOutput;
+import io.corduroy.transport.codec.MalformedFrameException;
+import io.corduroy.transport.loop.Loop;
+import io.corduroy.transport.loop.Loops;
+import io.corduroy.transport.loop.NettyLoop;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -3,6 +3,11 @@ package io.corduroy.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.corduroy.transport.codec.FrameBatch;
+import io.corduroy.transport.codec.FrameCodec;
+import io.corduroy.transport.codec.FrameInput;
+import io.corduroy.transport.codec.FrameOutput;
+import io.corduroy.transport.codec.MalformedFrameException;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import java.nio.ByteBuffer;

@@ -2,6 +2,8 @@ package io.corduroy.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.transport.codec.FrameBatch;
+import io.corduroy.transport.loop.Loops;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.buffer.UnpooledByteBufAllocator;

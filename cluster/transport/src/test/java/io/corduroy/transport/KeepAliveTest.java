@@ -2,6 +2,7 @@ package io.corduroy.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.transport.loop.Loops;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;

@@ -1,5 +1,9 @@
 package io.corduroy.transport;
 
+import io.corduroy.transport.codec.FrameCodec;
+import io.corduroy.transport.codec.FrameInput;
+import io.corduroy.transport.codec.FrameOutput;
+import io.corduroy.transport.codec.MalformedFrameException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 

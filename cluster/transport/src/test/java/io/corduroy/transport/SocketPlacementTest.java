@@ -2,6 +2,8 @@ package io.corduroy.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.transport.loop.Loop;
+import io.corduroy.transport.loop.Loops;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;

@@ -1,5 +1,6 @@
 package io.corduroy.transport;
 
+import io.corduroy.transport.tls.TlsOptions;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.URISyntaxException;
@@ -11,14 +12,14 @@ import java.util.Base64;
 import java.util.Optional;
 
 /** The checked-in identities of {@code src/test/resources/tls}, and what is made of them in other formats. */
-final class TestCertificates {
+public final class TestCertificates {
 
     static final String PASSWORD = "changeit";
 
     private static final Path DIRECTORY = newDirectory();
 
     /** For localhost and 127.0.0.1. */
-    static final Path LISTENER = checkedIn("listener.p12");
+    public static final Path LISTENER = checkedIn("listener.p12");
 
     /** For another host. */
     static final Path ELSEWHERE = checkedIn("elsewhere.p12");
@@ -27,7 +28,7 @@ final class TestCertificates {
 
     private TestCertificates() {}
 
-    static TlsOptions.KeyStoreFile store(Path path) {
+    public static TlsOptions.KeyStoreFile store(Path path) {
         return new TlsOptions.KeyStoreFile(path, PASSWORD);
     }
 
@@ -45,7 +46,7 @@ final class TestCertificates {
     }
 
     /** A trust store of the given type that holds the certificate of an identity. */
-    static TlsOptions.KeyStoreFile trusting(Path store, String type) throws Exception {
+    public static TlsOptions.KeyStoreFile trusting(Path store, String type) throws Exception {
         Certificate certificate =
                 KeyStore.getInstance(store.toFile(), PASSWORD.toCharArray()).getCertificate("it");
         KeyStore trusted = KeyStore.getInstance(type);

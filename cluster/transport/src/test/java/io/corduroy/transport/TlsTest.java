@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.corduroy.transport.CloseReason.Kind;
+import io.corduroy.transport.codec.FrameCodec;
+import io.corduroy.transport.loop.Loops;
+import io.corduroy.transport.tls.TlsOptions;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -2,6 +2,12 @@ package io.corduroy.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.transport.budget.BufferBudget;
+import io.corduroy.transport.codec.FrameBatch;
+import io.corduroy.transport.codec.FrameCodec;
+import io.corduroy.transport.codec.FrameOutput;
+import io.corduroy.transport.loop.InputTurn;
+import io.corduroy.transport.loop.Loops;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

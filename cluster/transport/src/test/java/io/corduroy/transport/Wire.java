@@ -2,6 +2,10 @@ package io.corduroy.transport;
 
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import io.corduroy.transport.codec.FrameCodec;
+import io.corduroy.transport.loop.Loop;
+import io.corduroy.transport.loop.Loops;
+import io.corduroy.transport.tls.TlsOptions;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -10,7 +14,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The ways in which two handlers can be linked, for tests that must hold for each. */
-enum Wire {
+public enum Wire {
     TCP,
     TLS,
     IN_VM,
@@ -22,14 +26,14 @@ enum Wire {
     private static TlsOptions.@Nullable PemFiles identity;
 
     /** Where one side listens and the other connects. */
-    interface Road extends AutoCloseable {
+    public interface Road extends AutoCloseable {
         Link<Note> connect(Loop loop, LinkHandler<Note> handler);
 
         @Override
         void close();
     }
 
-    Road listen(Loops loops, LinkOptions options, Function<Link<Note>, LinkHandler<Note>> acceptor) throws Exception {
+    public Road listen(Loops loops, LinkOptions options, Function<Link<Note>, LinkHandler<Note>> acceptor) throws Exception {
         FrameCodec<Note> codec = new Note.Codec(16 * 1024 * 1024);
         return switch (this) {
             case TCP -> tcp(loops, new TcpTransport<>(codec, options), acceptor);

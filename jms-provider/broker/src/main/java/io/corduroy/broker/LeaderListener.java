@@ -6,10 +6,10 @@ import io.corduroy.broker.delivery.Holder;
 import io.corduroy.broker.delivery.SubscriptionDelivery;
 import io.corduroy.broker.delivery.UndecidedSession;
 import io.corduroy.broker.send.Sends;
-import io.corduroy.broker.state.Producer;
-import io.corduroy.broker.state.StateListener;
-import io.corduroy.broker.state.Subscription;
-import io.corduroy.broker.state.Transaction;
+import io.corduroy.broker.state.client.Producer;
+import io.corduroy.broker.state.destination.Subscription;
+import io.corduroy.broker.state.message.StateListener;
+import io.corduroy.broker.state.transaction.Transaction;
 import io.corduroy.broker.timer.Redelivery;
 import io.corduroy.broker.transaction.Transactions;
 

@@ -3,7 +3,7 @@ package io.corduroy.broker;
 import io.corduroy.broker.destination.SubscriptionCopy;
 import io.corduroy.broker.group.TopicNotice;
 import io.corduroy.broker.kafka.TransactionStep;
-import io.corduroy.broker.state.TransactionName;
+import io.corduroy.broker.state.transaction.TransactionName;
 import java.util.Optional;
 
 /**

@@ -3,7 +3,7 @@ package io.corduroy.broker;
 import io.corduroy.broker.port.Effects;
 import io.corduroy.broker.port.Forwarder;
 import io.corduroy.broker.port.LogKind;
-import io.corduroy.broker.state.TransactionName;
+import io.corduroy.broker.state.transaction.TransactionName;
 import io.corduroy.log.CheckpointTask;
 import io.corduroy.log.FlushTask;
 import io.corduroy.log.MaintenanceTask;

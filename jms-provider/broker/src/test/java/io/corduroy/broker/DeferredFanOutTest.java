@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.broker.state.PartitionState;
-import io.corduroy.broker.state.Subscription;
+import io.corduroy.broker.state.destination.Subscription;
 import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.log.LogConfig;
 import io.corduroy.protocol.BranchId;

@@ -3,9 +3,9 @@ package io.corduroy.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.broker.record.ClusterLevel;
-import io.corduroy.broker.state.LogAtRest;
 import io.corduroy.broker.state.MirrorState;
-import io.corduroy.broker.state.PromotedCut;
+import io.corduroy.broker.state.offline.LogAtRest;
+import io.corduroy.broker.state.offline.PromotedCut;
 import io.corduroy.broker.storage.MirrorContacts;
 import io.corduroy.broker.storage.MirrorRetention;
 import io.corduroy.broker.storage.RestoredLog;

@@ -2,7 +2,7 @@ package io.corduroy.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.corduroy.broker.state.TransactionName;
+import io.corduroy.broker.state.transaction.TransactionName;
 import io.corduroy.broker.transaction.InDoubtTransactions;
 import io.corduroy.broker.transaction.TransactionCoordinator;
 import io.corduroy.protocol.ErrorCode;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.broker.record.RecordWriter;
-import io.corduroy.broker.state.Destination;
-import io.corduroy.broker.state.RelayDirection;
+import io.corduroy.broker.state.destination.Destination;
+import io.corduroy.broker.state.destination.RelayDirection;
 import io.corduroy.protocol.BranchId;
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;

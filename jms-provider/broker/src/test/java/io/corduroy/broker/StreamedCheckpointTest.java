@@ -3,12 +3,12 @@ package io.corduroy.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.broker.lane.LaneMemory;
-import io.corduroy.broker.state.Liveness;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.StateReader;
 import io.corduroy.broker.state.StateSnapshot;
-import io.corduroy.broker.state.Subscription;
-import io.corduroy.broker.state.Transaction;
+import io.corduroy.broker.state.destination.Subscription;
+import io.corduroy.broker.state.message.Liveness;
+import io.corduroy.broker.state.transaction.Transaction;
 import io.corduroy.protocol.BranchId;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.frame.ClientFrame;

@@ -1,5 +1,7 @@
 package io.corduroy.cli;
 
+import io.corduroy.cli.command.ExitCode;
+import io.corduroy.cli.server.ServerRun;
 import io.corduroy.server.Node;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -10,9 +12,9 @@ import picocli.CommandLine;
 
 /**
  * A training run for class data sharing: starts a server, runs a few client commands and exits. See
- * {@link ServerArchive}.
+ * {@code ServerArchive}.
  */
-final class ArchiveTrainingRun {
+public final class ArchiveTrainingRun {
 
     private ArchiveTrainingRun() {}
 
@@ -42,7 +44,7 @@ final class ArchiveTrainingRun {
     }
 
     /** The command line that runs it and writes the archive. */
-    static List<String> watched(Path java, Path jar, Path archive, Path data) {
+    public static List<String> watched(Path java, Path jar, Path archive, Path data) {
         return List.of(
                 java.toString(),
                 "-XX:ArchiveClassesAtExit=" + archive,

@@ -1,12 +1,14 @@
 package io.corduroy.cli;
 
+import io.corduroy.cli.command.CommandFailure;
+import io.corduroy.cli.command.ExitCode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine;
 
 /** Keeps arguments as they were typed, where the JVM or picocli would change them. */
 final class Arguments {

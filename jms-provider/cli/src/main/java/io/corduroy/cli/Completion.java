@@ -1,5 +1,6 @@
 package io.corduroy.cli;
 
+import io.corduroy.cli.command.Subcommand;
 import picocli.AutoComplete;
 import picocli.CommandLine.Command;
 

@@ -1,11 +1,13 @@
 package io.corduroy.cli;
 
+import io.corduroy.cli.command.ExitCode;
+import io.corduroy.cli.command.Subcommand;
 import java.util.List;
 import java.util.concurrent.Callable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine;
 
 /** {@code corduroy help queue create}. Picocli's built-in help command accepts only one word. */
 @Command(name = "help", description = "Show help for a command: corduroy help queue create.", helpCommand = true)

@@ -1,6 +1,21 @@
 package io.corduroy.cli;
 
 import io.corduroy.broker.record.ClusterLevel;
+import io.corduroy.cli.admin.AdminCommands;
+import io.corduroy.cli.admin.SpellingWarnings;
+import io.corduroy.cli.brokerconfig.MigrateConfig;
+import io.corduroy.cli.cluster.ClusterCommand;
+import io.corduroy.cli.command.CommandFailure;
+import io.corduroy.cli.command.ExitCode;
+import io.corduroy.cli.definitions.DefinitionsCommand;
+import io.corduroy.cli.logdump.LogCommand;
+import io.corduroy.cli.message.MessageCommand;
+import io.corduroy.cli.mirror.MirrorCommand;
+import io.corduroy.cli.output.Terminal;
+import io.corduroy.cli.server.ServerCommand;
+import io.corduroy.cli.server.ServerRun;
+import io.corduroy.cli.transfer.Migrate;
+import io.corduroy.cli.user.UserCommand;
 import io.corduroy.client.url.UrlText;
 import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.server.config.ConfigException;
@@ -10,7 +25,6 @@ import java.io.PrintWriter;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.function.Predicate;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.Model.CommandSpec;
@@ -18,6 +32,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.UnmatchedArgumentException;
+import picocli.CommandLine;
 
 /** The {@code corduroy} command. */
 @Command(
@@ -105,7 +120,7 @@ public final class Main implements Runnable {
     }
 
     /** A parser for the arguments. Building all commands is slow, so it has only the one that they name, if any. */
-    static CommandLine commandLine(String... typedArguments) {
+    public static CommandLine commandLine(String... typedArguments) {
         CommandLine commandLine = new CommandLine(new Main()) {
             @Override
             public ParseResult parseArgs(String... arguments) {

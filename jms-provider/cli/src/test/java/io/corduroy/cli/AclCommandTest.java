@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import io.corduroy.cli.command.ExitCode;
 import io.corduroy.harness.Await;
 import io.corduroy.harness.ClusterBuilder;
 import io.corduroy.server.Node;

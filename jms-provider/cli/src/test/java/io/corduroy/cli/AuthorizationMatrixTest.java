@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.corduroy.broker.access.Right;
+import io.corduroy.cli.command.Credentials;
+import io.corduroy.cli.command.ExitCode;
+import io.corduroy.cli.server.UrlSource;
 import io.corduroy.client.AdminConnection;
 import io.corduroy.client.CorduroyXAConnectionFactory;
 import io.corduroy.harness.Await;
@@ -16,7 +19,7 @@ import io.corduroy.protocol.InvalidArgumentException;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.mirror.MirrorRequest;
 import io.corduroy.server.mirror.SourceLink;
-import io.corduroy.transport.Loops;
+import io.corduroy.transport.loop.Loops;
 import jakarta.jms.Connection;
 import jakarta.jms.DeliveryMode;
 import jakarta.jms.Destination;

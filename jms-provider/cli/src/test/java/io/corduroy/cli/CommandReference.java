@@ -3,16 +3,19 @@ package io.corduroy.cli;
 import static io.corduroy.cli.ReferencePage.code;
 import static io.corduroy.cli.ReferencePage.prose;
 
+import io.corduroy.cli.command.ConnectionOptions;
+import io.corduroy.cli.output.OutputOption;
+import io.corduroy.cli.user.UserStore;
 import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.DestinationSetting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine;
 
 /** The reference page of all commands, from the model that also produces their help. Shared options are described once. */
 final class CommandReference {

@@ -2,12 +2,13 @@ package io.corduroy.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.cli.command.ExitCode;
 import io.corduroy.client.AdminConnection;
 import io.corduroy.client.CorduroyXAConnectionFactory;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.server.config.NodeConfig;
-import io.corduroy.transport.Loops;
+import io.corduroy.transport.loop.Loops;
 import jakarta.jms.JMSException;
 import jakarta.jms.MessageConsumer;
 import jakarta.jms.Session;

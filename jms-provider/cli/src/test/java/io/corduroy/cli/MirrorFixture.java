@@ -2,6 +2,8 @@ package io.corduroy.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.cli.command.Credentials;
+import io.corduroy.cli.server.UrlSource;
 import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.harness.Await;
 import io.corduroy.log.storage.FileStorage;
@@ -26,25 +28,25 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A source and its mirror in this process. */
-abstract class MirrorFixture {
+public abstract class MirrorFixture {
     @TempDir
-    Path directory;
+    public Path directory;
 
-    final Deque<AutoCloseable> running = new ArrayDeque<>();
-    final String address = "127.0.0.1:" + LocalPorts.reserve();
-    final String url = "corduroy://" + address;
+    public final Deque<AutoCloseable> running = new ArrayDeque<>();
+    public final String address = "127.0.0.1:" + LocalPorts.reserve();
+    public final String url = "corduroy://" + address;
 
     final int metricsPort = LocalPorts.reserve();
 
     /** How far the mirror's wall clock is ahead of the machine's. */
-    volatile long clockOffsetMs;
+    public volatile long clockOffsetMs;
 
     /** A mirror of the server at {@link #url}, on a thread of its own. */
-    final class Running implements AutoCloseable {
+    public final class Running implements AutoCloseable {
         final MirrorNode node;
-        final FutureTask<Optional<MirrorNode.Takeover>> result;
+        public final FutureTask<Optional<MirrorNode.Takeover>> result;
 
-        Running(String... settings) throws IOException {
+        public Running(String... settings) throws IOException {
             node = MirrorNode.open(config("mirror", settings)
                     .withAssignment("mirror.interval=50ms")
                     .withAssignment("mirror.metrics-address=127.0.0.1:" + metricsPort));
@@ -55,7 +57,7 @@ abstract class MirrorFixture {
         }
 
         /** Waits for a cut that has everything confirmed so far. */
-        Running awaitCut() throws IOException {
+        public Running awaitCut() throws IOException {
             long nowMs = System.currentTimeMillis() + 100; // the mirror's clock is only roughly this one
             Await.until("the mirror has a newer cut", () -> result.isDone() || cut().timeMs() > nowMs);
             assertThat(result).isNotDone();
@@ -77,7 +79,7 @@ abstract class MirrorFixture {
         }
     }
 
-    NodeConfig config(String name, String... settings) {
+    public NodeConfig config(String name, String... settings) {
         NodeConfig config = NodeConfig.defaults()
                 .withAssignment("node.data=" + directory.resolve(name))
                 .withAssignment("listen.address=127.0.0.1:0")
@@ -89,29 +91,29 @@ abstract class MirrorFixture {
         return config;
     }
 
-    Node serve(String name, String... settings) throws IOException {
+    public Node serve(String name, String... settings) throws IOException {
         return listen(Node.start(config(name, settings).withAssignment("listen.address=" + address)));
     }
 
-    Node listen(Node node) throws IOException {
+    public Node listen(Node node) throws IOException {
         running.push(node);
         node.listen();
         return node;
     }
 
-    CommandRun mirror(String... words) {
+    public CommandRun mirror(String... words) {
         return CommandRun.of(Stream.of(List.of("mirror"), List.of(words), List.of("--data", directory + "/mirror"))
                 .flatMap(List::stream)
                 .toArray(String[]::new));
     }
 
-    StoredCut cut() throws IOException {
+    public StoredCut cut() throws IOException {
         try (Storage files = FileStorage.readOnly(directory.resolve("mirror"))) {
             return StoredCut.read(files).orElseThrow();
         }
     }
 
-    String metrics() throws IOException {
+    public String metrics() throws IOException {
         try (var page = URI.create("http://127.0.0.1:" + metricsPort + "/metrics")
                 .toURL()
                 .openStream()) {
@@ -119,7 +121,7 @@ abstract class MirrorFixture {
         }
     }
 
-    void send(String queue, String... texts) {
+    public void send(String queue, String... texts) {
         try (JMSContext context = new CorduroyConnectionFactory(url).createContext()) {
             Stream.of(texts).forEach(text -> context.createProducer().send(context.createQueue(queue), text));
         }

@@ -2,7 +2,7 @@ package io.corduroy.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.corduroy.broker.state.SelectorProgress.Verdict;
+import io.corduroy.broker.state.selector.SelectorProgress.Verdict;
 import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.gateway.Login;
 import io.corduroy.server.Node;
@@ -33,11 +33,11 @@ import org.apache.qpid.jms.JmsConnectionFactory;
 import picocli.CommandLine;
 
 /** A listening node on which every user's password is "secret", and everyone is in the group "staff". */
-final class SecuredNode implements AutoCloseable {
-    static final String PASSWORD = "secret";
+public final class SecuredNode implements AutoCloseable {
+    public static final String PASSWORD = "secret";
 
     final Node node;
-    final String url;
+    public final String url;
     private final List<Connection> connections = new ArrayList<>();
     private final CommandLine commandLine = Main.commandLine(); // slow to build
 
@@ -65,7 +65,7 @@ final class SecuredNode implements AutoCloseable {
         }
     }
 
-    SecuredNode(String... settings) throws IOException {
+    public SecuredNode(String... settings) throws IOException {
         this(NodeConfig.defaults(), settings);
     }
 
@@ -78,7 +78,7 @@ final class SecuredNode implements AutoCloseable {
     }
 
     /** Runs a command whose words are separated by spaces. */
-    CommandRun run(String user, String command) {
+    public CommandRun run(String user, String command) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
         commandLine.setOut(new PrintWriter(out)).setErr(new PrintWriter(err));
@@ -91,7 +91,7 @@ final class SecuredNode implements AutoCloseable {
     }
 
     /** Runs commands as the user "admin"; each must succeed. */
-    void administer(String... commands) {
+    public void administer(String... commands) {
         for (String command : commands) {
             CommandRun run = run("admin", command);
             assertThat(run.status()).as(command + ": " + run.err()).isZero();
@@ -99,7 +99,7 @@ final class SecuredNode implements AutoCloseable {
     }
 
     /** A started connection that is closed with the node. */
-    Connection connect(String user, String options) throws JMSException {
+    public Connection connect(String user, String options) throws JMSException {
         return connect(user, PASSWORD, options);
     }
 

@@ -2,6 +2,7 @@ package io.corduroy.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.cli.command.ExitCode;
 import io.corduroy.harness.Await;
 import io.corduroy.harness.ClusterBuilder;
 import io.corduroy.harness.InProcessNodes;

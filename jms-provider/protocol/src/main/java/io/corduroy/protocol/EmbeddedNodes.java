@@ -3,7 +3,7 @@ package io.corduroy.protocol;
 import io.corduroy.protocol.frame.Frame;
 import io.corduroy.transport.Link;
 import io.corduroy.transport.LinkHandler;
-import io.corduroy.transport.Loop;
+import io.corduroy.transport.loop.Loop;
 import java.io.IOException;
 import java.util.Map;
 

@@ -4,7 +4,7 @@ import io.corduroy.server.access.MetricsReaders;
 import io.corduroy.server.admin.BlockingClient;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.login.Authenticator;
-import io.corduroy.transport.TlsOptions;
+import io.corduroy.transport.tls.TlsOptions;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Supplier;

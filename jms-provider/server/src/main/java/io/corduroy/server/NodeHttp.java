@@ -4,7 +4,8 @@ import io.corduroy.server.config.ConfigException;
 import io.corduroy.server.config.HttpSettings;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.config.Settings;
-import io.corduroy.transport.TlsOptions;
+import io.corduroy.server.port.TlsSettings;
+import io.corduroy.transport.tls.TlsOptions;
 import java.util.Optional;
 import java.util.ServiceLoader;
 

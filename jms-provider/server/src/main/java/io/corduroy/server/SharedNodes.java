@@ -7,7 +7,7 @@ import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.config.Settings;
 import io.corduroy.transport.Link;
 import io.corduroy.transport.LinkHandler;
-import io.corduroy.transport.Loop;
+import io.corduroy.transport.loop.Loop;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

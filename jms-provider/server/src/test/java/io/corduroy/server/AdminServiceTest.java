@@ -17,7 +17,7 @@ import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.config.Settings;
 import io.corduroy.server.link.RawClient;
 import io.corduroy.server.metrics.DestinationSnapshot;
-import io.corduroy.transport.Loops;
+import io.corduroy.transport.loop.Loops;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.util.List;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.corduroy.log.storage.FileStorage;
 import io.corduroy.log.storage.Storage;
 import io.corduroy.server.cluster.DirectoryMark;
+import io.corduroy.server.directory.FormerCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

@@ -10,7 +10,7 @@ import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.config.Settings;
 import io.corduroy.server.link.RawClient;
 import io.corduroy.server.login.Authenticator;
-import io.corduroy.transport.Loops;
+import io.corduroy.transport.loop.Loops;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;

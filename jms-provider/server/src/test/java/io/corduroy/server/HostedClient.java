@@ -19,7 +19,7 @@ import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.server.listener.Channel;
 import io.corduroy.server.listener.EngineHost;
 import io.corduroy.transport.Link;
-import io.corduroy.transport.Loop;
+import io.corduroy.transport.loop.Loop;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;

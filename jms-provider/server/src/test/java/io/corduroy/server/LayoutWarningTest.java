@@ -3,6 +3,7 @@ package io.corduroy.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.server.config.NodeConfig;
+import io.corduroy.server.directory.NodeLogs;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

@@ -2,8 +2,8 @@ package io.corduroy.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationName.Kind;
+import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.server.admin.AdministrationBean;
@@ -12,7 +12,7 @@ import io.corduroy.server.config.Settings;
 import io.corduroy.server.link.RawClient;
 import io.corduroy.server.metrics.Stage;
 import io.corduroy.transport.LocalPorts;
-import io.corduroy.transport.Loops;
+import io.corduroy.transport.loop.Loops;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.io.InputStream;

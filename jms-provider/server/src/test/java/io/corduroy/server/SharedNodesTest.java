@@ -8,7 +8,7 @@ import io.corduroy.protocol.EmbeddedNodes;
 import io.corduroy.protocol.MetadataImage;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.server.link.RawClient;
-import io.corduroy.transport.Loops;
+import io.corduroy.transport.loop.Loops;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -23,7 +23,7 @@ import io.corduroy.server.admin.BlockingClient;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.config.Settings;
 import io.corduroy.server.link.RawClient;
-import io.corduroy.transport.Loops;
+import io.corduroy.transport.loop.Loops;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,14 +1,13 @@
 package io.corduroy.replication.wire;
 
-import static io.corduroy.transport.FrameInput.readSlice;
-import static io.corduroy.transport.FrameInput.readString;
-import static io.corduroy.transport.FrameInput.readVarint;
-import static io.corduroy.transport.FrameInput.readZigzag;
+import static io.corduroy.transport.codec.FrameInput.readSlice;
+import static io.corduroy.transport.codec.FrameInput.readString;
+import static io.corduroy.transport.codec.FrameInput.readVarint;
+import static io.corduroy.transport.codec.FrameInput.readZigzag;
 
 import io.corduroy.log.BadBatch;
 import io.corduroy.log.CopiedFile;
 import io.corduroy.log.RecordBatch;
-import io.corduroy.replication.PeerMessage;
 import io.corduroy.replication.PeerMessage.AppendAnswer;
 import io.corduroy.replication.PeerMessage.AppendRequest;
 import io.corduroy.replication.PeerMessage.CopyOffer;
@@ -18,15 +17,16 @@ import io.corduroy.replication.PeerMessage.TailReport;
 import io.corduroy.replication.PeerMessage.TakeOver;
 import io.corduroy.replication.PeerMessage.VoteAnswer;
 import io.corduroy.replication.PeerMessage.VoteRequest;
+import io.corduroy.replication.PeerMessage;
 import io.corduroy.replication.Release;
 import io.corduroy.replication.VersionRange;
 import io.corduroy.replication.wire.PeerFrame.Hello;
 import io.corduroy.replication.wire.PeerFrame.Note;
 import io.corduroy.replication.wire.PeerFrame.Refused;
 import io.corduroy.replication.wire.PeerFrame.Said;
-import io.corduroy.transport.FrameCodec;
-import io.corduroy.transport.FrameOutput;
-import io.corduroy.transport.MalformedFrameException;
+import io.corduroy.transport.codec.FrameCodec;
+import io.corduroy.transport.codec.FrameOutput;
+import io.corduroy.transport.codec.MalformedFrameException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

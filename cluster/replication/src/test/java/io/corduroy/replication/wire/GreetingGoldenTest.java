@@ -6,7 +6,7 @@ import io.corduroy.replication.Release;
 import io.corduroy.replication.VersionRange;
 import io.corduroy.replication.wire.PeerFrame.Hello;
 import io.corduroy.replication.wire.PeerFrame.Refused;
-import io.corduroy.transport.MalformedFrameException;
+import io.corduroy.transport.codec.MalformedFrameException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;

@@ -1,9 +1,9 @@
 package io.corduroy.transport.channel;
 
-import io.corduroy.transport.FrameCodec;
-import io.corduroy.transport.Link;
 import io.corduroy.transport.Link.Transmission;
-import io.corduroy.transport.NettyLoop;
+import io.corduroy.transport.Link;
+import io.corduroy.transport.codec.FrameCodec;
+import io.corduroy.transport.loop.NettyLoop;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.corduroy.transport.channel;
 import io.corduroy.transport.CloseReason;
 import io.corduroy.transport.Link;
 import io.corduroy.transport.LinkHandler;
-import io.corduroy.transport.Log;
+import io.corduroy.transport.loop.Log;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;

@@ -1,13 +1,13 @@
 package io.corduroy.transport.channel;
 
-import io.corduroy.transport.CloseReason;
 import io.corduroy.transport.CloseReason.Kind;
+import io.corduroy.transport.CloseReason;
 import io.corduroy.transport.Link;
 import io.corduroy.transport.LinkHandler;
 import io.corduroy.transport.LinkOptions;
-import io.corduroy.transport.Loop;
 import io.corduroy.transport.NameLookups;
 import io.corduroy.transport.TcpErrors;
+import io.corduroy.transport.loop.Loop;
 import java.net.InetSocketAddress;
 import java.util.LinkedHashMap;
 import java.util.List;

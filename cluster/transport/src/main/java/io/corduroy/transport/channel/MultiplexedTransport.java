@@ -1,20 +1,20 @@
 package io.corduroy.transport.channel;
 
-import io.corduroy.transport.BufferBudget;
-import io.corduroy.transport.FrameCodec;
 import io.corduroy.transport.GuestProtocol;
 import io.corduroy.transport.HandlerCalls;
 import io.corduroy.transport.Link;
 import io.corduroy.transport.LinkHandler;
 import io.corduroy.transport.LinkOptions;
-import io.corduroy.transport.Loop;
-import io.corduroy.transport.Loops;
-import io.corduroy.transport.NettyLoop;
 import io.corduroy.transport.PortProtocol;
 import io.corduroy.transport.SocketLimit;
 import io.corduroy.transport.TcpErrors;
 import io.corduroy.transport.TcpListener;
 import io.corduroy.transport.TcpTransport;
+import io.corduroy.transport.budget.BufferBudget;
+import io.corduroy.transport.codec.FrameCodec;
+import io.corduroy.transport.loop.Loop;
+import io.corduroy.transport.loop.Loops;
+import io.corduroy.transport.loop.NettyLoop;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Map;

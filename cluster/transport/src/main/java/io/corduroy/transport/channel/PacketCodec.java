@@ -1,9 +1,9 @@
 package io.corduroy.transport.channel;
 
-import io.corduroy.transport.FrameCodec;
-import io.corduroy.transport.FrameInput;
-import io.corduroy.transport.FrameOutput;
-import io.corduroy.transport.MalformedFrameException;
+import io.corduroy.transport.codec.FrameCodec;
+import io.corduroy.transport.codec.FrameInput;
+import io.corduroy.transport.codec.FrameOutput;
+import io.corduroy.transport.codec.MalformedFrameException;
 import java.nio.ByteBuffer;
 import java.util.UUID;
 

@@ -1,7 +1,7 @@
 package io.corduroy.transport.channel;
 
 import io.corduroy.transport.Link;
-import io.corduroy.transport.NettyLoop;
+import io.corduroy.transport.loop.NettyLoop;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

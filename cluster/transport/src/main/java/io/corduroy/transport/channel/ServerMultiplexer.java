@@ -1,13 +1,13 @@
 package io.corduroy.transport.channel;
 
-import io.corduroy.transport.CloseReason;
 import io.corduroy.transport.CloseReason.Kind;
-import io.corduroy.transport.FrameCodec;
+import io.corduroy.transport.CloseReason;
 import io.corduroy.transport.HandlerCalls;
 import io.corduroy.transport.Link;
 import io.corduroy.transport.LinkHandler;
 import io.corduroy.transport.LinkOptions;
-import io.corduroy.transport.NettyLoop;
+import io.corduroy.transport.codec.FrameCodec;
+import io.corduroy.transport.loop.NettyLoop;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;

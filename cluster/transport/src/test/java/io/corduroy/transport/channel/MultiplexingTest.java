@@ -3,14 +3,14 @@ package io.corduroy.transport.channel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.transport.Channels;
-import io.corduroy.transport.CloseReason;
 import io.corduroy.transport.CloseReason.Kind;
+import io.corduroy.transport.CloseReason;
 import io.corduroy.transport.Link;
 import io.corduroy.transport.LinkOptions;
-import io.corduroy.transport.Loop;
-import io.corduroy.transport.Loops;
 import io.corduroy.transport.Note;
 import io.corduroy.transport.Recorder;
+import io.corduroy.transport.loop.Loop;
+import io.corduroy.transport.loop.Loops;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;

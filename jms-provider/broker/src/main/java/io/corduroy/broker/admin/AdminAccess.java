@@ -3,13 +3,13 @@ package io.corduroy.broker.admin;
 import io.corduroy.broker.access.AuditLog;
 import io.corduroy.broker.access.VerbRules;
 import io.corduroy.broker.attachment.AttachedClient;
-import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
+import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
-import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationName.Kind;
+import io.corduroy.protocol.DestinationName;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

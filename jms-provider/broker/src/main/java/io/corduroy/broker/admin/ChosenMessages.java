@@ -1,7 +1,7 @@
 package io.corduroy.broker.admin;
 
-import io.corduroy.broker.state.Destination;
-import io.corduroy.broker.state.SelectorView;
+import io.corduroy.broker.state.destination.Destination;
+import io.corduroy.broker.state.selector.SelectorView;
 import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.MessageAddress;
 import java.util.HashMap;

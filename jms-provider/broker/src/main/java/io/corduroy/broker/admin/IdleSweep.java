@@ -6,8 +6,8 @@ import io.corduroy.broker.destination.TopicMoves;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.journal.PartitionContext;
 import io.corduroy.broker.port.Effects;
-import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
+import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.broker.tuning.Threshold;
 
 /** Finds the destinations and subscriptions whose idle time has passed, in slices. Runs on the leader. */

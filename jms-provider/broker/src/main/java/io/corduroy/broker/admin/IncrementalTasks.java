@@ -1,6 +1,6 @@
 package io.corduroy.broker.admin;
 
-import io.corduroy.broker.state.SelectorBudget;
+import io.corduroy.broker.state.selector.SelectorBudget;
 import io.corduroy.broker.tuning.Tuning;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -1,14 +1,14 @@
 package io.corduroy.broker.admin;
 
+import io.corduroy.broker.collection.NumberMap;
 import io.corduroy.broker.delivery.DeliveryPort;
 import io.corduroy.broker.delivery.Dispatcher;
 import io.corduroy.broker.destination.DeletedDestinations;
 import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.record.RelocatedRecord;
-import io.corduroy.broker.state.Destination;
-import io.corduroy.broker.state.NumberMap;
 import io.corduroy.broker.state.PartitionState;
-import io.corduroy.broker.state.Subscription;
+import io.corduroy.broker.state.destination.Destination;
+import io.corduroy.broker.state.destination.Subscription;
 import io.corduroy.log.RecordBatch;
 import io.corduroy.protocol.LaneRange;
 import java.util.HashMap;

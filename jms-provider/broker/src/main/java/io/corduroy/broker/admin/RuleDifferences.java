@@ -5,7 +5,7 @@ import io.corduroy.broker.journal.PartitionContext;
 import io.corduroy.broker.record.RecordFields;
 import io.corduroy.broker.settings.SettingReport;
 import io.corduroy.broker.settings.SettingWarnings;
-import io.corduroy.broker.state.Destination;
+import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSettings;

@@ -2,8 +2,8 @@ package io.corduroy.broker.admin;
 
 import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.record.CompactionMark;
-import io.corduroy.broker.state.Destination;
-import io.corduroy.broker.state.Subscription;
+import io.corduroy.broker.state.destination.Destination;
+import io.corduroy.broker.state.destination.Subscription;
 import io.corduroy.broker.stream.StreamReads;
 import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminColumn;

@@ -1,8 +1,8 @@
 package io.corduroy.broker.admin;
 
 import io.corduroy.broker.lane.LaneProgress;
-import io.corduroy.broker.state.Destination;
-import io.corduroy.broker.state.Subscription;
+import io.corduroy.broker.state.destination.Destination;
+import io.corduroy.broker.state.destination.Subscription;
 import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.protocol.LaneRange;
 import java.util.Arrays;

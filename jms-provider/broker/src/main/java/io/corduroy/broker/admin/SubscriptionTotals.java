@@ -1,7 +1,7 @@
 package io.corduroy.broker.admin;
 
 import io.corduroy.broker.delivery.SubscriptionDelivery;
-import io.corduroy.broker.state.Subscription;
+import io.corduroy.broker.state.destination.Subscription;
 import java.util.List;
 
 /** The sums over some subscriptions. */

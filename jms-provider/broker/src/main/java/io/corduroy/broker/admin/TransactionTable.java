@@ -1,10 +1,10 @@
 package io.corduroy.broker.admin;
 
-import io.corduroy.broker.state.Decision;
 import io.corduroy.broker.state.PartitionState;
-import io.corduroy.broker.state.Prepared;
-import io.corduroy.broker.state.Transaction;
-import io.corduroy.broker.state.TransactionName;
+import io.corduroy.broker.state.transaction.Decision;
+import io.corduroy.broker.state.transaction.Prepared;
+import io.corduroy.broker.state.transaction.Transaction;
+import io.corduroy.broker.state.transaction.TransactionName;
 import io.corduroy.broker.transaction.InDoubtTransactions;
 import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminVerb;

@@ -1,11 +1,11 @@
 package io.corduroy.broker.attachment;
 
+import io.corduroy.broker.collection.NumberMap;
 import io.corduroy.broker.delivery.Consumer;
 import io.corduroy.broker.delivery.PieceReader;
 import io.corduroy.broker.port.ClientIdentity;
 import io.corduroy.broker.port.Effects;
-import io.corduroy.broker.state.Client;
-import io.corduroy.broker.state.NumberMap;
+import io.corduroy.broker.state.client.Client;
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.LogPoint;

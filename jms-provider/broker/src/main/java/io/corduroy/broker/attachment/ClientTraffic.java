@@ -1,6 +1,6 @@
 package io.corduroy.broker.attachment;
 
-import io.corduroy.broker.state.NumberMap;
+import io.corduroy.broker.collection.NumberMap;
 import org.jspecify.annotations.Nullable;
 
 /** What one client has sent and acknowledged at this leader, or what the departed clients of one user have. */

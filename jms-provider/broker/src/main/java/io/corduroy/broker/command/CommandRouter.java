@@ -14,7 +14,7 @@ import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.journal.PartitionContext;
 import io.corduroy.broker.kafka.KafkaTransactions;
 import io.corduroy.broker.send.Sends;
-import io.corduroy.broker.state.Subscription;
+import io.corduroy.broker.state.destination.Subscription;
 import io.corduroy.broker.stream.StreamReads;
 import io.corduroy.broker.transaction.Transactions;
 import io.corduroy.broker.transaction.XABranches;

@@ -1,12 +1,12 @@
 package io.corduroy.broker.command;
 
 import io.corduroy.broker.attachment.AttachedClient;
+import io.corduroy.broker.collection.NumberMap;
 import io.corduroy.broker.connection.AttachedClients;
 import io.corduroy.broker.consume.Deliveries;
 import io.corduroy.broker.delivery.Consumer;
 import io.corduroy.broker.journal.Journal;
-import io.corduroy.broker.state.Client;
-import io.corduroy.broker.state.NumberMap;
+import io.corduroy.broker.state.client.Client;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.frame.ServerFrame;
 import java.util.List;

@@ -5,7 +5,7 @@ import io.corduroy.broker.connection.AttachedClients;
 import io.corduroy.broker.consume.Deliveries;
 import io.corduroy.broker.delivery.Consumer;
 import io.corduroy.broker.send.Sends;
-import io.corduroy.broker.state.Client;
+import io.corduroy.broker.state.client.Client;
 import io.corduroy.broker.transaction.InDoubtTransactions;
 import io.corduroy.broker.transaction.Transactions;
 import io.corduroy.protocol.ClientInstanceId;

@@ -1,5 +1,6 @@
 package io.corduroy.broker.compaction;
 
+import io.corduroy.broker.collection.NumberMap;
 import io.corduroy.broker.delivery.Dispatcher;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.journal.PartitionContext;
@@ -8,9 +9,8 @@ import io.corduroy.broker.limit.WarningRate;
 import io.corduroy.broker.port.LogKind;
 import io.corduroy.broker.port.Logs;
 import io.corduroy.broker.record.CompactionMark;
-import io.corduroy.broker.state.Destination;
-import io.corduroy.broker.state.NumberMap;
 import io.corduroy.broker.state.PartitionState;
+import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.log.Admission;
 import io.corduroy.log.PartitionLog;

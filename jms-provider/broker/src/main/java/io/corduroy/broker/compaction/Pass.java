@@ -3,7 +3,7 @@ package io.corduroy.broker.compaction;
 import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.record.CompactionMark;
 import io.corduroy.broker.record.MessageRecord;
-import io.corduroy.broker.state.Destination;
+import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.log.RecordBatch;
 import io.corduroy.protocol.Compaction;
 import io.corduroy.protocol.message.EncodedMessage;

@@ -3,7 +3,7 @@ package io.corduroy.broker.compaction;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.record.Varints;
-import io.corduroy.broker.state.Destination;
+import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.stream.Streams;
 import java.util.ArrayList;

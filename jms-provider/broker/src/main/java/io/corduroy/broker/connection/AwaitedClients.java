@@ -1,17 +1,17 @@
 package io.corduroy.broker.connection;
 
 import io.corduroy.broker.attachment.AttachedClient;
+import io.corduroy.broker.collection.NumberMap;
 import io.corduroy.broker.delivery.Consumer;
 import io.corduroy.broker.delivery.Dispatcher;
 import io.corduroy.broker.delivery.SubscriptionDelivery;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.record.Feature;
-import io.corduroy.broker.state.Client;
-import io.corduroy.broker.state.NumberMap;
 import io.corduroy.broker.state.PartitionState;
-import io.corduroy.broker.state.Subscription;
-import io.corduroy.broker.state.Transaction;
+import io.corduroy.broker.state.client.Client;
+import io.corduroy.broker.state.destination.Subscription;
+import io.corduroy.broker.state.transaction.Transaction;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.TransactionNumber;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.corduroy.broker.consume;
 
-import io.corduroy.broker.state.Destination;
+import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.broker.stream.StreamReads;
 import io.corduroy.protocol.InvalidArgumentException;
 import io.corduroy.protocol.consumer.ConsumerOptions;

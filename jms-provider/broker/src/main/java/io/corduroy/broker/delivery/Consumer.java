@@ -1,8 +1,8 @@
 package io.corduroy.broker.delivery;
 
 import io.corduroy.broker.record.MessageRecord;
-import io.corduroy.broker.state.Destination;
-import io.corduroy.broker.state.SelectorProgress;
+import io.corduroy.broker.state.destination.Destination;
+import io.corduroy.broker.state.selector.SelectorProgress;
 import io.corduroy.broker.waiting.Waiter;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.LaneRangeSet;

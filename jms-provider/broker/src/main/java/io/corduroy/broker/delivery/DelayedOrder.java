@@ -1,8 +1,8 @@
 package io.corduroy.broker.delivery;
 
 import io.corduroy.broker.state.DelayedMessages;
-import io.corduroy.broker.state.DelayedScan;
-import io.corduroy.broker.state.Destination;
+import io.corduroy.broker.state.destination.Destination;
+import io.corduroy.broker.state.message.DelayedScan;
 import io.corduroy.protocol.LaneRange;
 import java.util.Objects;
 import java.util.Optional;

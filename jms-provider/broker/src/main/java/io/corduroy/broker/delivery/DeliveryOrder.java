@@ -2,8 +2,8 @@ package io.corduroy.broker.delivery;
 
 import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.lane.LaneProgress;
-import io.corduroy.broker.state.Destination;
-import io.corduroy.broker.state.Subscription;
+import io.corduroy.broker.state.destination.Destination;
+import io.corduroy.broker.state.destination.Subscription;
 import io.corduroy.protocol.LaneRange;
 import org.jspecify.annotations.Nullable;
 

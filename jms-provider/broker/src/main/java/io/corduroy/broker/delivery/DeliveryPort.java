@@ -2,10 +2,10 @@ package io.corduroy.broker.delivery;
 
 import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.record.MessageRecord;
-import io.corduroy.broker.state.Destination;
-import io.corduroy.broker.state.LargeMessages;
-import io.corduroy.broker.state.Subscription;
-import io.corduroy.broker.state.UseClock;
+import io.corduroy.broker.state.destination.Destination;
+import io.corduroy.broker.state.destination.Subscription;
+import io.corduroy.broker.state.destination.UseClock;
+import io.corduroy.broker.state.message.LargeMessages;
 import io.corduroy.broker.tuning.Tuning;
 import io.corduroy.log.RecordBatch;
 import io.corduroy.log.WantedBatches;

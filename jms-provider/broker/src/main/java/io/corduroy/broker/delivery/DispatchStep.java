@@ -2,10 +2,10 @@ package io.corduroy.broker.delivery;
 
 import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.record.MessageRecord;
-import io.corduroy.broker.state.Destination;
-import io.corduroy.broker.state.SelectorProgress.Verdict;
-import io.corduroy.broker.state.SelectorView;
-import io.corduroy.broker.state.Subscription;
+import io.corduroy.broker.state.destination.Destination;
+import io.corduroy.broker.state.destination.Subscription;
+import io.corduroy.broker.state.selector.SelectorProgress.Verdict;
+import io.corduroy.broker.state.selector.SelectorView;
 import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.broker.waiting.WaitingLists;
 import io.corduroy.log.RecordBatch;

@@ -1,6 +1,6 @@
 package io.corduroy.broker.delivery;
 
-import io.corduroy.broker.state.Subscription;
+import io.corduroy.broker.state.destination.Subscription;
 import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer.Mode;
 import java.util.function.Predicate;

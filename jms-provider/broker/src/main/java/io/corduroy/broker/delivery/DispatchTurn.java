@@ -2,7 +2,7 @@ package io.corduroy.broker.delivery;
 
 import io.corduroy.broker.delivery.DispatchStep.Step;
 import io.corduroy.broker.lane.LaneProgress;
-import io.corduroy.broker.state.Subscription;
+import io.corduroy.broker.state.destination.Subscription;
 import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer.Mode;

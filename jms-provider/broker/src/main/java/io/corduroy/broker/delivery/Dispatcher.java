@@ -1,11 +1,11 @@
 package io.corduroy.broker.delivery;
 
 import io.corduroy.broker.record.MessageRecord;
-import io.corduroy.broker.state.Destination;
-import io.corduroy.broker.state.LargeMessage;
-import io.corduroy.broker.state.SelectorBudget;
-import io.corduroy.broker.state.SelectorView;
-import io.corduroy.broker.state.Subscription;
+import io.corduroy.broker.state.destination.Destination;
+import io.corduroy.broker.state.destination.Subscription;
+import io.corduroy.broker.state.message.LargeMessage;
+import io.corduroy.broker.state.selector.SelectorBudget;
+import io.corduroy.broker.state.selector.SelectorView;
 import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.broker.tuning.Tuning;
 import io.corduroy.broker.waiting.ListMemory;

@@ -1,6 +1,6 @@
 package io.corduroy.broker.delivery;
 
-import io.corduroy.broker.state.NumberMap;
+import io.corduroy.broker.collection.NumberMap;
 import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.broker.tuning.Tuning;
 import java.util.LinkedHashSet;

@@ -1,7 +1,7 @@
 package io.corduroy.broker.delivery;
 
+import io.corduroy.broker.collection.NumberMap;
 import io.corduroy.broker.record.MessageRecord;
-import io.corduroy.broker.state.NumberMap;
 import io.corduroy.broker.waiting.WaitingLists;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer.Mode;
 import io.corduroy.protocol.message.EncodedMessage;

@@ -1,10 +1,10 @@
 package io.corduroy.broker.delivery;
 
-import io.corduroy.broker.state.LongKeyTable;
+import io.corduroy.broker.collection.LongKeyTable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Maps a subscription's in-flight messages, by {@link io.corduroy.broker.state.Subscription#key}, to their holder and
+ * Maps a subscription's in-flight messages, by {@link io.corduroy.broker.state.destination.Subscription#key}, to their holder and
  * group, which are stored in {@code objects} and {@code longs}.
  */
 final class InFlightTable extends LongKeyTable {

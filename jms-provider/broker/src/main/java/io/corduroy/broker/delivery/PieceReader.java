@@ -2,9 +2,9 @@ package io.corduroy.broker.delivery;
 
 import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.record.PieceRecord;
-import io.corduroy.broker.state.DelayedScan;
-import io.corduroy.broker.state.Destination;
-import io.corduroy.broker.state.LargeMessage;
+import io.corduroy.broker.state.destination.Destination;
+import io.corduroy.broker.state.message.DelayedScan;
+import io.corduroy.broker.state.message.LargeMessage;
 import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.log.RecordBatch;
 import io.corduroy.protocol.ErrorCode;

@@ -1,6 +1,6 @@
 package io.corduroy.broker.delivery;
 
-import io.corduroy.broker.state.Subscription;
+import io.corduroy.broker.state.destination.Subscription;
 import io.corduroy.protocol.LaneRange;
 import java.util.List;
 

@@ -1,6 +1,6 @@
 package io.corduroy.broker.delivery;
 
-import io.corduroy.broker.state.Subscription;
+import io.corduroy.broker.state.destination.Subscription;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.stream.Stream;

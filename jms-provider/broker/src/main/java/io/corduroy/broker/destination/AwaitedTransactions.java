@@ -1,7 +1,7 @@
 package io.corduroy.broker.destination;
 
-import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
+import io.corduroy.broker.state.destination.Destination;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;

@@ -1,7 +1,7 @@
 package io.corduroy.broker.destination;
 
-import io.corduroy.broker.state.Destination;
-import io.corduroy.broker.state.Load;
+import io.corduroy.broker.state.destination.Destination;
+import io.corduroy.broker.state.destination.Load;
 import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSetting;

@@ -2,9 +2,9 @@ package io.corduroy.broker.destination;
 
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.port.Effects;
-import io.corduroy.broker.state.Destination;
-import io.corduroy.broker.state.Load;
 import io.corduroy.broker.state.PartitionState;
+import io.corduroy.broker.state.destination.Destination;
+import io.corduroy.broker.state.destination.Load;
 import io.corduroy.log.Durability;
 import io.corduroy.protocol.DestinationName;
 import java.util.HashMap;

@@ -2,9 +2,9 @@ package io.corduroy.broker.destination;
 
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.record.MoveReason;
-import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
-import io.corduroy.broker.state.Subscription;
+import io.corduroy.broker.state.destination.Destination;
+import io.corduroy.broker.state.destination.Subscription;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.LaneRange;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.corduroy.broker.destination;
 
-import io.corduroy.broker.state.NumberMap;
+import io.corduroy.broker.collection.NumberMap;
 import io.corduroy.broker.state.PartitionState;
 
 /** Keeps the leader's tables by destination from growing with every temporary queue that ever existed. */

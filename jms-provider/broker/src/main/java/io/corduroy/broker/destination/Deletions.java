@@ -1,12 +1,12 @@
 package io.corduroy.broker.destination;
 
 import io.corduroy.broker.attachment.AttachedClient;
+import io.corduroy.broker.collection.NumberMap;
 import io.corduroy.broker.delivery.Dispatcher;
 import io.corduroy.broker.journal.Journal;
-import io.corduroy.broker.state.Destination;
-import io.corduroy.broker.state.NumberMap;
 import io.corduroy.broker.state.PartitionState;
-import io.corduroy.broker.state.Subscription;
+import io.corduroy.broker.state.destination.Destination;
+import io.corduroy.broker.state.destination.Subscription;
 import io.corduroy.protocol.ErrorCode;
 import java.nio.ByteBuffer;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.corduroy.broker.destination;
 
-import io.corduroy.broker.state.Subscription;
+import io.corduroy.broker.state.destination.Subscription;
 import io.corduroy.protocol.DestinationName;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

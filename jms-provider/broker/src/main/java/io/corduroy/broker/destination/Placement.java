@@ -1,7 +1,7 @@
 package io.corduroy.broker.destination;
 
 import io.corduroy.broker.port.Effects;
-import io.corduroy.broker.state.Destination;
+import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSettings;
 import io.corduroy.protocol.ShareLayout;

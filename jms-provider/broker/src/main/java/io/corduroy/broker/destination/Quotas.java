@@ -1,13 +1,13 @@
 package io.corduroy.broker.destination;
 
+import io.corduroy.broker.collection.NumberMap;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.port.LogKind;
-import io.corduroy.broker.state.Destination;
-import io.corduroy.broker.state.Load;
-import io.corduroy.broker.state.NumberMap;
 import io.corduroy.broker.state.PartitionState;
-import io.corduroy.broker.state.Recipients;
-import io.corduroy.broker.state.Subscription;
+import io.corduroy.broker.state.destination.Destination;
+import io.corduroy.broker.state.destination.Load;
+import io.corduroy.broker.state.destination.Recipients;
+import io.corduroy.broker.state.destination.Subscription;
 import io.corduroy.log.Durability;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSettings;

@@ -1,9 +1,9 @@
 package io.corduroy.broker.destination;
 
-import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.Origins;
 import io.corduroy.broker.state.PartitionState;
-import io.corduroy.broker.state.RelayDirection;
+import io.corduroy.broker.state.destination.Destination;
+import io.corduroy.broker.state.destination.RelayDirection;
 import io.corduroy.protocol.DestinationName;
 
 /** The outbox that a topic's {@linkplain Destination#relay relay} fills. */

@@ -2,8 +2,8 @@ package io.corduroy.broker.destination;
 
 import io.corduroy.broker.record.MalformedRecordException;
 import io.corduroy.broker.record.Varints;
-import io.corduroy.broker.state.Destination;
-import io.corduroy.broker.state.Subscription;
+import io.corduroy.broker.state.destination.Destination;
+import io.corduroy.broker.state.destination.Subscription;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSettings;
 import io.corduroy.protocol.InvalidArgumentException;

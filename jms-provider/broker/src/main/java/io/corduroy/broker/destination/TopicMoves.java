@@ -1,15 +1,15 @@
 package io.corduroy.broker.destination;
 
-import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.attachment.AttachedClient.LinkSide;
 import io.corduroy.broker.attachment.AttachedClient.RouteRequest;
+import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.connection.AttachedClients;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.journal.PartitionContext;
 import io.corduroy.broker.port.Effects;
 import io.corduroy.broker.port.PartitionSettings;
-import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
+import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.frame.ClientFrame;

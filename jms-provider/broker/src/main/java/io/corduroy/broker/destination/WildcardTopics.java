@@ -2,8 +2,8 @@ package io.corduroy.broker.destination;
 
 import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.journal.Journal;
-import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
+import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationType;
 import io.corduroy.protocol.ErrorCode;

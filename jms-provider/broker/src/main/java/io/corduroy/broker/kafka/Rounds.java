@@ -2,7 +2,7 @@ package io.corduroy.broker.kafka;
 
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.kafka.TransactionStep.Kind;
-import io.corduroy.broker.state.TransactionalIds;
+import io.corduroy.broker.state.kafka.TransactionalIds;
 import io.corduroy.protocol.transaction.TransactionState;
 import io.corduroy.protocol.transaction.TransactionView;
 import java.util.HashMap;

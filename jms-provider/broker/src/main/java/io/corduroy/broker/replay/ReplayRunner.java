@@ -1,11 +1,11 @@
 package io.corduroy.broker.replay;
 
+import io.corduroy.broker.collection.NumberMap;
 import io.corduroy.broker.lane.ReplayCursor;
 import io.corduroy.broker.record.ReplayKind;
 import io.corduroy.broker.record.ReplayRecords;
-import io.corduroy.broker.state.NumberMap;
-import io.corduroy.broker.state.Replay;
-import io.corduroy.broker.state.Subscription;
+import io.corduroy.broker.state.destination.Subscription;
+import io.corduroy.broker.state.message.Replay;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;

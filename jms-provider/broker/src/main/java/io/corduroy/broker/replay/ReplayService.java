@@ -4,7 +4,7 @@ import io.corduroy.broker.delivery.DeliveryPort;
 import io.corduroy.broker.delivery.Dispatcher;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.state.PartitionState;
-import io.corduroy.broker.state.Subscription;
+import io.corduroy.broker.state.destination.Subscription;
 import io.corduroy.log.PartitionLog;
 import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminRequest;

@@ -1,8 +1,8 @@
 package io.corduroy.broker.replay;
 
 import io.corduroy.broker.record.RelocatedRecord;
-import io.corduroy.broker.state.Destination;
-import io.corduroy.broker.state.Subscription;
+import io.corduroy.broker.state.destination.Destination;
+import io.corduroy.broker.state.destination.Subscription;
 import io.corduroy.log.RecordBatch;
 import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.ReplayPoint;

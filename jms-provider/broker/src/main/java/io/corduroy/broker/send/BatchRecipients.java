@@ -1,10 +1,10 @@
 package io.corduroy.broker.send;
 
-import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
-import io.corduroy.broker.state.Recipients;
 import io.corduroy.broker.state.SendRecipients;
-import io.corduroy.broker.state.Subscription;
+import io.corduroy.broker.state.destination.Destination;
+import io.corduroy.broker.state.destination.Recipients;
+import io.corduroy.broker.state.destination.Subscription;
 import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.protocol.frame.ClientFrame.Send;
 import java.util.HashMap;

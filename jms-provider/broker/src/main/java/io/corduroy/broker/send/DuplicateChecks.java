@@ -1,8 +1,8 @@
 package io.corduroy.broker.send;
 
-import io.corduroy.broker.state.Destination;
-import io.corduroy.broker.state.DuplicateId;
 import io.corduroy.broker.state.PartitionState;
+import io.corduroy.broker.state.destination.Destination;
+import io.corduroy.broker.state.duplicate.DuplicateId;
 import io.corduroy.protocol.frame.ClientFrame.Send;
 import io.corduroy.protocol.message.DuplicateDetection;
 import io.corduroy.protocol.message.ForeignHeader;

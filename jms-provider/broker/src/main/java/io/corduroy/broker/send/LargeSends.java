@@ -6,7 +6,7 @@ import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.limit.MemoryLimits;
 import io.corduroy.broker.port.LogKind;
 import io.corduroy.broker.port.PartitionSettings;
-import io.corduroy.broker.state.Producer;
+import io.corduroy.broker.state.client.Producer;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.frame.ClientFrame.Send;
 import io.corduroy.protocol.frame.ClientFrame.SendPiece;

@@ -2,8 +2,8 @@ package io.corduroy.broker.send;
 
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.port.LogKind;
-import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
+import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.frame.ClientFrame.Send;
 

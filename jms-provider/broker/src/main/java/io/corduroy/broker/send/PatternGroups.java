@@ -1,8 +1,8 @@
 package io.corduroy.broker.send;
 
 import io.corduroy.broker.journal.Journal;
-import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
+import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ShareLayout;
 import io.corduroy.protocol.frame.ClientFrame.Send;

@@ -1,9 +1,9 @@
 package io.corduroy.broker.send;
 
-import io.corduroy.broker.state.CountMap;
-import io.corduroy.broker.state.LargeMessage;
+import io.corduroy.broker.collection.CountMap;
 import io.corduroy.broker.state.PartitionState;
-import io.corduroy.broker.state.Producer;
+import io.corduroy.broker.state.client.Producer;
+import io.corduroy.broker.state.message.LargeMessage;
 import io.corduroy.protocol.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.corduroy.broker.send;
 
-import io.corduroy.broker.state.Destination;
-import io.corduroy.broker.state.RelayDirection;
+import io.corduroy.broker.state.destination.Destination;
+import io.corduroy.broker.state.destination.RelayDirection;
 import io.corduroy.protocol.frame.ClientFrame.Send;
 import org.jspecify.annotations.Nullable;
 

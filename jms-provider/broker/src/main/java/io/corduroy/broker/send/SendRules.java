@@ -4,7 +4,7 @@ import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.destination.Placement;
 import io.corduroy.broker.destination.WildcardTopics;
 import io.corduroy.broker.record.MessageRecord;
-import io.corduroy.broker.state.Destination;
+import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.frame.ClientFrame.Send;
 import io.corduroy.protocol.message.EncodedMessage;

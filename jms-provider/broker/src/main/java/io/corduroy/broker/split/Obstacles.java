@@ -1,8 +1,8 @@
 package io.corduroy.broker.split;
 
-import io.corduroy.broker.state.JoinedProducer;
 import io.corduroy.broker.state.Origins;
 import io.corduroy.broker.state.PartitionState;
+import io.corduroy.broker.state.kafka.JoinedProducer;
 import io.corduroy.protocol.BranchId;
 import java.util.LinkedHashSet;
 import java.util.List;

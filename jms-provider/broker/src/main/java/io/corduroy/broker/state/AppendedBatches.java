@@ -5,6 +5,8 @@ import io.corduroy.broker.record.KafkaBatchRecord;
 import io.corduroy.broker.record.MalformedRecordException;
 import io.corduroy.broker.record.MessageRecord;
 import io.corduroy.broker.record.Varints;
+import io.corduroy.broker.state.destination.Destination;
+import io.corduroy.broker.state.kafka.JoinedProducer;
 import io.corduroy.broker.state.kafka.ProducerStates;
 import io.corduroy.log.RecordBatch;
 import io.corduroy.protocol.AppendStatus;

@@ -1,6 +1,12 @@
 package io.corduroy.broker.state;
 
+import io.corduroy.broker.collection.NumberMap;
 import io.corduroy.broker.record.Varints;
+import io.corduroy.broker.state.client.Client;
+import io.corduroy.broker.state.client.Numbering;
+import io.corduroy.broker.state.client.Producer;
+import io.corduroy.broker.state.client.Promises;
+import io.corduroy.broker.state.message.Lanes;
 import io.corduroy.protocol.ClientInstanceId;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
@@ -8,7 +14,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The attached clients and the producers of their sessions. */
-final class ClientTable {
+public final class ClientTable {
     /** A partition assigns fewer than 2^10 client numbers, and as many producer numbers, per millisecond. */
     private static final int TIME_SHIFT = 10;
 
@@ -19,14 +25,14 @@ final class ClientTable {
 
     private final Lanes lanes;
     final Numbering clientNumbers = new Numbering();
-    final Numbering producerNumbers = new Numbering();
+    public final Numbering producerNumbers = new Numbering();
     final Promises promises = new Promises(clientNumbers, producerNumbers);
 
     /** Separates the client and producer numbers before the latest restore from those after it; 0 if there was none. */
-    long restoreNumber;
+    public long restoreNumber;
 
     final NumberMap<Client> clients = new NumberMap<>();
-    final NumberMap<Producer> producers = new NumberMap<>();
+    public final NumberMap<Producer> producers = new NumberMap<>();
     private final Map<ClientInstanceId, Client> clientsByInstance = new HashMap<>(); // for look-ups only
 
     ClientTable(Lanes lanes) {
@@ -73,7 +79,7 @@ final class ClientTable {
     }
 
     /** The partition that has assigned a number after a split; 0 for any other number. */
-    static int splitPartitionOf(long number) {
+    public static int splitPartitionOf(long number) {
         return (int) (number >>> PARTITION_SHIFT);
     }
 
@@ -83,7 +89,7 @@ final class ClientTable {
         producerNumbers.restartAt(restoreNumber + 1);
     }
 
-    long restoreNumberAt(long timeMs) {
+    public long restoreNumberAt(long timeMs) {
         long byTime = ((long) splitPartitionOf(restoreNumber) << PARTITION_SHIFT) + (timeMs << TIME_SHIFT);
         return Math.max(byTime, Math.max(clientNumbers.next, producerNumbers.next) + MIN_SKIP + byTime % MIN_SKIP);
     }

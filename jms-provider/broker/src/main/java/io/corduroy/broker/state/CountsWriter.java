@@ -1,9 +1,12 @@
 package io.corduroy.broker.state;
 
+import io.corduroy.broker.collection.CountMap;
 import io.corduroy.broker.record.Varints;
 import io.corduroy.broker.state.checkpoint.ItemType;
 import io.corduroy.broker.state.checkpoint.ItemWriter;
 import io.corduroy.broker.state.checkpoint.SnapshotPart;
+import io.corduroy.broker.state.destination.Subscription;
+import io.corduroy.broker.state.message.Lanes;
 import io.corduroy.broker.tuning.Tuning;
 import java.util.Arrays;
 

@@ -1,5 +1,6 @@
 package io.corduroy.broker.state;
 
+import io.corduroy.broker.collection.NumberMap;
 import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.lane.LaneMemory;
 import io.corduroy.broker.record.CompactionMark;
@@ -9,6 +10,16 @@ import io.corduroy.broker.record.SettingOrigins;
 import io.corduroy.broker.record.SettingsText;
 import io.corduroy.broker.record.SplitRecord;
 import io.corduroy.broker.record.Varints;
+import io.corduroy.broker.state.client.Client;
+import io.corduroy.broker.state.destination.Destination;
+import io.corduroy.broker.state.destination.RelayDirection;
+import io.corduroy.broker.state.destination.Subscription;
+import io.corduroy.broker.state.destination.Traffic;
+import io.corduroy.broker.state.destination.UnfilteredWatcher;
+import io.corduroy.broker.state.message.DuplicateDetector;
+import io.corduroy.broker.state.message.Lanes;
+import io.corduroy.broker.state.message.Retention;
+import io.corduroy.broker.state.message.Schedules;
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSetting;

@@ -1,11 +1,15 @@
 package io.corduroy.broker.state;
 
+import io.corduroy.broker.collection.CountMap;
+import io.corduroy.broker.collection.NumberMap;
 import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.record.Feature;
 import io.corduroy.broker.record.RecordFields;
 import io.corduroy.broker.record.Varints;
 import io.corduroy.broker.state.checkpoint.ItemType;
 import io.corduroy.broker.state.checkpoint.ItemWriter;
+import io.corduroy.broker.state.client.Client;
+import io.corduroy.broker.state.destination.Subscription;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.function.ObjLongConsumer;

@@ -5,6 +5,11 @@ import io.corduroy.broker.lane.LaneMemory;
 import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.record.Feature;
 import io.corduroy.broker.schedule.Schedule;
+import io.corduroy.broker.state.destination.Destination;
+import io.corduroy.broker.state.destination.Subscription;
+import io.corduroy.broker.state.message.Lanes;
+import io.corduroy.broker.state.message.LargeMessage;
+import io.corduroy.broker.state.transaction.Transaction;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.SubscriptionSpec;
 

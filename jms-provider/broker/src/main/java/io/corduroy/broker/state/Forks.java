@@ -1,11 +1,14 @@
 package io.corduroy.broker.state;
 
+import io.corduroy.broker.collection.NumberMap;
 import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.record.MalformedRecordException;
 import io.corduroy.broker.record.Varints;
 import io.corduroy.broker.schedule.DelayedMessage;
 import io.corduroy.broker.state.checkpoint.ItemType;
 import io.corduroy.broker.state.checkpoint.ItemWriter;
+import io.corduroy.broker.state.destination.Destination;
+import io.corduroy.broker.state.message.Lanes;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

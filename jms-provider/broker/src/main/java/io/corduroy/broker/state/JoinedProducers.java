@@ -6,6 +6,9 @@ import io.corduroy.broker.record.Varints;
 import io.corduroy.broker.state.Footprint.Usage;
 import io.corduroy.broker.state.checkpoint.ItemType;
 import io.corduroy.broker.state.checkpoint.ItemWriter;
+import io.corduroy.broker.state.destination.Destination;
+import io.corduroy.broker.state.kafka.JoinedProducer;
+import io.corduroy.broker.state.kafka.OffsetRanges;
 import io.corduroy.protocol.AppendStatus;
 import io.corduroy.protocol.group.GroupOffset;
 import io.corduroy.protocol.group.GroupView;
@@ -53,7 +56,7 @@ public final class JoinedProducers {
     /** The open transactions that have offsets for a group. For look-ups only. */
     private final Map<String, Map<Long, JoinedProducer>> byGroup = new HashMap<>();
 
-    final StableOffsets stable;
+    public final StableOffsets stable;
 
     /** What the next OFFSET_RANGES item of a checkpoint continues. */
     private @Nullable OffsetRanges restoring;

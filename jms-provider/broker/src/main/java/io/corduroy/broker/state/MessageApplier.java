@@ -2,6 +2,16 @@ package io.corduroy.broker.state;
 
 import io.corduroy.broker.record.MessageRecord;
 import io.corduroy.broker.record.PieceRecord;
+import io.corduroy.broker.state.client.Client;
+import io.corduroy.broker.state.client.Producer;
+import io.corduroy.broker.state.destination.Destination;
+import io.corduroy.broker.state.duplicate.DuplicateId;
+import io.corduroy.broker.state.message.DuplicateDetector;
+import io.corduroy.broker.state.message.Lanes;
+import io.corduroy.broker.state.message.LargeMessages;
+import io.corduroy.broker.state.message.Schedules;
+import io.corduroy.broker.state.message.StateListener;
+import io.corduroy.broker.state.transaction.Transaction;
 import io.corduroy.log.RecordBatch;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.message.DuplicateDetection;

@@ -1,7 +1,18 @@
 package io.corduroy.broker.state;
 
+import io.corduroy.broker.collection.NumberMap;
 import io.corduroy.broker.record.BranchFields;
 import io.corduroy.broker.record.Varints;
+import io.corduroy.broker.state.client.Client;
+import io.corduroy.broker.state.destination.Destination;
+import io.corduroy.broker.state.destination.Subscription;
+import io.corduroy.broker.state.duplicate.DuplicateId;
+import io.corduroy.broker.state.message.DuplicateDetector;
+import io.corduroy.broker.state.message.Lanes;
+import io.corduroy.broker.state.message.Schedules;
+import io.corduroy.broker.state.message.StateListener;
+import io.corduroy.broker.state.transaction.Branches;
+import io.corduroy.broker.state.transaction.Transaction;
 import io.corduroy.protocol.BranchId;
 import io.corduroy.protocol.BranchState;
 import io.corduroy.protocol.LaneRange;

@@ -4,6 +4,8 @@ import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.record.Feature;
 import io.corduroy.broker.record.MessageRecord;
 import io.corduroy.broker.record.MoveReason;
+import io.corduroy.broker.state.destination.Destination;
+import io.corduroy.broker.state.destination.RelayDirection;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.routing.TopicPattern;

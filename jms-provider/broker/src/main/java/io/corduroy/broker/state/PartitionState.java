@@ -1,9 +1,30 @@
 package io.corduroy.broker.state;
 
+import io.corduroy.broker.collection.NumberMap;
 import io.corduroy.broker.lane.LaneMemory;
 import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.broker.record.Feature;
 import io.corduroy.broker.record.MalformedRecordException;
+import io.corduroy.broker.state.client.Client;
+import io.corduroy.broker.state.client.Producer;
+import io.corduroy.broker.state.client.Promises;
+import io.corduroy.broker.state.destination.DeletedSources;
+import io.corduroy.broker.state.destination.Destination;
+import io.corduroy.broker.state.destination.Subscription;
+import io.corduroy.broker.state.destination.TopicRoutes;
+import io.corduroy.broker.state.destination.Traffic;
+import io.corduroy.broker.state.destination.UseClock;
+import io.corduroy.broker.state.duplicate.DuplicateId;
+import io.corduroy.broker.state.kafka.StoredGroups;
+import io.corduroy.broker.state.kafka.TransactionalIds;
+import io.corduroy.broker.state.message.DuplicateDetector;
+import io.corduroy.broker.state.message.Lanes;
+import io.corduroy.broker.state.message.LargeMessages;
+import io.corduroy.broker.state.message.Liveness;
+import io.corduroy.broker.state.message.Retention;
+import io.corduroy.broker.state.message.Schedules;
+import io.corduroy.broker.state.message.StateListener;
+import io.corduroy.broker.state.transaction.Transaction;
 import io.corduroy.broker.tuning.Tuning;
 import io.corduroy.log.RecordBatch;
 import io.corduroy.protocol.ClientInstanceId;
@@ -26,15 +47,15 @@ import org.jspecify.annotations.Nullable;
  * <p>This class only holds the parts; {@link RecordRouter} gives each its records.
  */
 public final class PartitionState {
-    final LaneMemory laneMemory;
-    final Lanes lanes;
-    final Schedules schedules;
-    final ClientTable attachments;
+    public final LaneMemory laneMemory;
+    public final Lanes lanes;
+    public final Schedules schedules;
+    public final ClientTable attachments;
     final Destinations destinations;
     final OpenTransactions transactions;
-    final Preparations preparations;
+    public final Preparations preparations;
     private final Retention retention;
-    final DuplicateDetector duplicates;
+    public final DuplicateDetector duplicates;
     private final MessageApplier arrivals;
     private final SettlementApplier consumption;
     private final VolatileChanges volatileChanges;

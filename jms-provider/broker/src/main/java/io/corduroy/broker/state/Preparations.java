@@ -1,8 +1,15 @@
 package io.corduroy.broker.state;
 
+import io.corduroy.broker.collection.NumberMap;
 import io.corduroy.broker.record.BranchFields;
 import io.corduroy.broker.record.MalformedRecordException;
 import io.corduroy.broker.record.Varints;
+import io.corduroy.broker.state.client.Client;
+import io.corduroy.broker.state.transaction.Branches;
+import io.corduroy.broker.state.transaction.Decision;
+import io.corduroy.broker.state.transaction.Prepared;
+import io.corduroy.broker.state.transaction.Transaction;
+import io.corduroy.broker.state.transaction.TransactionName;
 import io.corduroy.protocol.BranchId;
 import io.corduroy.protocol.ClientInstanceId;
 import java.nio.ByteBuffer;

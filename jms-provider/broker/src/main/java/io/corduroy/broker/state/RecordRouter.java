@@ -7,6 +7,7 @@ import io.corduroy.broker.record.MessageRecord;
 import io.corduroy.broker.record.RecordType;
 import io.corduroy.broker.record.RelocatedRecord;
 import io.corduroy.broker.record.Varints;
+import io.corduroy.broker.state.client.Client;
 import io.corduroy.log.RecordBatch;
 import java.nio.ByteBuffer;
 

@@ -1,5 +1,6 @@
 package io.corduroy.broker.state;
 
+import io.corduroy.broker.collection.NumberMap;
 import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.lane.ReplayCursor;
 import io.corduroy.broker.record.MalformedRecordException;
@@ -8,6 +9,10 @@ import io.corduroy.broker.record.ReplayKind;
 import io.corduroy.broker.record.Varints;
 import io.corduroy.broker.state.checkpoint.ItemType;
 import io.corduroy.broker.state.checkpoint.ItemWriter;
+import io.corduroy.broker.state.destination.Destination;
+import io.corduroy.broker.state.destination.Subscription;
+import io.corduroy.broker.state.message.Lanes;
+import io.corduroy.broker.state.message.Replay;
 import io.corduroy.protocol.LaneRange;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

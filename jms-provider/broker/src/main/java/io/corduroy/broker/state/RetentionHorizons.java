@@ -1,5 +1,6 @@
 package io.corduroy.broker.state;
 
+import io.corduroy.broker.collection.NumberMap;
 import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.lane.ReverseSearch;
 import io.corduroy.broker.record.Feature;
@@ -8,6 +9,7 @@ import io.corduroy.broker.record.RecordType;
 import io.corduroy.broker.record.Varints;
 import io.corduroy.broker.state.checkpoint.ItemType;
 import io.corduroy.broker.state.checkpoint.ItemWriter;
+import io.corduroy.broker.state.destination.Destination;
 import java.nio.ByteBuffer;
 import java.util.OptionalLong;
 

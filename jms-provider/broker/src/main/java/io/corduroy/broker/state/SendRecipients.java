@@ -1,6 +1,11 @@
 package io.corduroy.broker.state;
 
 import io.corduroy.broker.record.MessageRecord;
+import io.corduroy.broker.state.client.Client;
+import io.corduroy.broker.state.destination.Destination;
+import io.corduroy.broker.state.destination.Recipients;
+import io.corduroy.broker.state.destination.Subscription;
+import io.corduroy.broker.state.selector.SelectorView;
 import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.protocol.frame.ClientFrame.Send;
 import io.corduroy.selector.Selector;

@@ -1,11 +1,14 @@
 package io.corduroy.broker.state;
 
+import io.corduroy.broker.collection.NumberMap;
 import io.corduroy.broker.record.MessageRecord;
 import io.corduroy.broker.record.NameFields;
 import io.corduroy.broker.record.SplitRecord;
 import io.corduroy.broker.record.Varints;
 import io.corduroy.broker.state.checkpoint.ItemType;
 import io.corduroy.broker.state.checkpoint.ItemWriter;
+import io.corduroy.broker.state.destination.Destination;
+import io.corduroy.broker.state.destination.Subscription;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.MessageIdentity;
 import io.corduroy.protocol.ShareLayout;
@@ -56,7 +59,7 @@ public final class SplitState {
     }
 
     /** The name of a destination that is here or went elsewhere; null if it was deleted. */
-    @Nullable
+    public @Nullable
     DestinationName nameOf(long id) {
         Destination here = state.destination(id);
         return here != null ? here.name() : elsewhere.get(id);
@@ -130,7 +133,7 @@ public final class SplitState {
         elsewhere.put(Varints.get(in), NameFields.get(in));
     }
 
-    void write(ItemWriter items) {
+    public void write(ItemWriter items) {
         if (split.partition() != 0) {
             items.item(ItemType.SPLIT, split.partition(), split.count(), split.position());
         }

@@ -1,6 +1,8 @@
 package io.corduroy.broker.state;
 
 import io.corduroy.broker.lane.Lane;
+import io.corduroy.broker.state.destination.Destination;
+import io.corduroy.broker.state.kafka.OffsetRanges;
 import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.stream.Streams;
@@ -14,15 +16,15 @@ import java.util.TreeSet;
  * Keeps each stream partition's stable offset at its lowest unsettled offset, and settles decided records: aborted ones are
  * discarded, and committed ones enter the wildcard topics. A transaction can have millions, so a log batch settles a portion.
  */
-final class StableOffsets {
+public final class StableOffsets {
 
     /** The gap before a range counts as entries too, up to this many: the range may need another index page in memory. */
     private static final int MAX_GAP_ENTRIES = 2_048;
 
-    record Decided(OffsetRanges ranges, boolean committed) {}
+    public record Decided(OffsetRanges ranges, boolean committed) {}
 
     /** In the order of the decisions. */
-    final ArrayDeque<Decided> decided = new ArrayDeque<>();
+    public final ArrayDeque<Decided> decided = new ArrayDeque<>();
 
     private final PartitionState state;
 

@@ -1,5 +1,6 @@
 package io.corduroy.broker.state;
 
+import io.corduroy.broker.collection.CountMap;
 import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.lane.LaneAudit;
 import io.corduroy.broker.lane.LaneProgress;
@@ -8,6 +9,10 @@ import io.corduroy.broker.record.Feature;
 import io.corduroy.broker.schedule.DelayedMessage;
 import io.corduroy.broker.schedule.ScheduleCursor;
 import io.corduroy.broker.state.StateMismatch.Kind;
+import io.corduroy.broker.state.destination.Destination;
+import io.corduroy.broker.state.destination.Subscription;
+import io.corduroy.broker.state.message.LargeMessages;
+import io.corduroy.broker.state.message.LostBodies;
 import io.corduroy.log.PartitionLog;
 import io.corduroy.protocol.LaneRange;
 import java.util.List;

@@ -1,6 +1,7 @@
 package io.corduroy.broker.state;
 
 import io.corduroy.broker.lane.LaneProgress;
+import io.corduroy.broker.state.destination.Subscription;
 import io.corduroy.log.RecordBatch;
 import java.util.ArrayDeque;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.corduroy.broker.state;
 
+import io.corduroy.broker.collection.CountMap;
 import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.lane.LaneBytes;
 import io.corduroy.broker.lane.LaneProgress;
@@ -16,8 +17,21 @@ import io.corduroy.broker.state.checkpoint.LaneWriter;
 import io.corduroy.broker.state.checkpoint.LanesPart;
 import io.corduroy.broker.state.checkpoint.ScheduleWriter;
 import io.corduroy.broker.state.checkpoint.SnapshotPart;
+import io.corduroy.broker.state.client.Client;
+import io.corduroy.broker.state.client.Producer;
+import io.corduroy.broker.state.destination.Destination;
+import io.corduroy.broker.state.destination.Subscription;
+import io.corduroy.broker.state.duplicate.DuplicateId;
 import io.corduroy.broker.state.kafka.ProducerRow;
 import io.corduroy.broker.state.kafka.StoredGroup;
+import io.corduroy.broker.state.message.Lanes;
+import io.corduroy.broker.state.message.LargeMessage;
+import io.corduroy.broker.state.message.LargeMessages;
+import io.corduroy.broker.state.transaction.Branches;
+import io.corduroy.broker.state.transaction.Decision;
+import io.corduroy.broker.state.transaction.Prepared;
+import io.corduroy.broker.state.transaction.Transaction;
+import io.corduroy.broker.state.transaction.TransactionName;
 import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.protocol.BranchId;
 import java.util.ArrayList;

@@ -1,10 +1,12 @@
 package io.corduroy.broker.state;
 
 import io.corduroy.broker.record.Varints;
-import io.corduroy.broker.state.Transaction.Acknowledgment;
 import io.corduroy.broker.state.checkpoint.ItemType;
 import io.corduroy.broker.state.checkpoint.ItemWriter;
 import io.corduroy.broker.state.checkpoint.SnapshotPart;
+import io.corduroy.broker.state.duplicate.DuplicateId;
+import io.corduroy.broker.state.transaction.Transaction.Acknowledgment;
+import io.corduroy.broker.state.transaction.Transaction;
 import io.corduroy.broker.tuning.Tuning;
 import io.corduroy.log.CheckpointState.Sink;
 import io.corduroy.protocol.LaneRange;

@@ -1,6 +1,10 @@
 package io.corduroy.broker.state;
 
 import io.corduroy.broker.record.MoveReason;
+import io.corduroy.broker.state.destination.Destination;
+import io.corduroy.broker.state.destination.Subscription;
+import io.corduroy.broker.state.destination.UnfilteredWatcher;
+import io.corduroy.broker.state.message.Lanes;
 import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;

@@ -1,9 +1,9 @@
 package io.corduroy.broker.storage;
 
 import io.corduroy.broker.lane.LaneMemory;
-import io.corduroy.broker.state.Liveness;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.StateMismatch;
+import io.corduroy.broker.state.message.Liveness;
 import io.corduroy.log.LogConfig;
 import io.corduroy.log.OpenedLog;
 import io.corduroy.log.PartitionLog;

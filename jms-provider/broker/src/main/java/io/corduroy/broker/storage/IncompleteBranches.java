@@ -1,8 +1,8 @@
 package io.corduroy.broker.storage;
 
 import io.corduroy.broker.state.PartitionState;
-import io.corduroy.broker.state.Prepared;
-import io.corduroy.broker.state.TransactionName;
+import io.corduroy.broker.state.transaction.Prepared;
+import io.corduroy.broker.state.transaction.TransactionName;
 import io.corduroy.protocol.BranchId;
 import io.corduroy.protocol.ClientInstanceId;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.corduroy.broker.storage;
 
-import io.corduroy.broker.state.Liveness;
+import io.corduroy.broker.state.message.Liveness;
 import io.corduroy.log.PartitionLog;
 
 /** Counts live records in a log's segments. */

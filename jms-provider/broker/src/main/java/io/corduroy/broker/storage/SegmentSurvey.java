@@ -1,8 +1,8 @@
 package io.corduroy.broker.storage;
 
 import io.corduroy.broker.lane.Lane;
-import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
+import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.log.PartitionLog;
 import io.corduroy.log.SegmentInfo;

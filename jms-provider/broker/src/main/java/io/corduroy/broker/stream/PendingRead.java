@@ -1,8 +1,8 @@
 package io.corduroy.broker.stream;
 
 import io.corduroy.broker.attachment.AttachedClient;
-import io.corduroy.broker.state.Destination;
-import io.corduroy.broker.state.SelectorProgress;
+import io.corduroy.broker.state.destination.Destination;
+import io.corduroy.broker.state.selector.SelectorProgress;
 import io.corduroy.log.RecordBatch;
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.frame.ClientFrame;

@@ -1,6 +1,6 @@
 package io.corduroy.broker.stream;
 
-import io.corduroy.broker.state.Destination;
+import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.protocol.stream.Streams;
 import io.corduroy.selector.Selector;
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package io.corduroy.broker.stream;
 
 import io.corduroy.broker.lane.Lane;
-import io.corduroy.broker.state.Destination;
-import io.corduroy.broker.state.StreamIndex;
+import io.corduroy.broker.state.destination.Destination;
+import io.corduroy.broker.state.destination.StreamIndex;
 import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.protocol.stream.Streams;
 import java.util.Optional;

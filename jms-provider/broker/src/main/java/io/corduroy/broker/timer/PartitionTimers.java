@@ -1,8 +1,8 @@
 package io.corduroy.broker.timer;
 
 import io.corduroy.broker.journal.Journal;
-import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
+import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.broker.tuning.Threshold;
 
 /** Runs a partition's time-based work. The leader decides by its clock and logs the decisions as records. */

@@ -2,8 +2,8 @@ package io.corduroy.broker.timer;
 
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.lane.Lane;
-import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
+import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.broker.storage.EarlyDiscards;
 import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.protocol.DestinationSettings;

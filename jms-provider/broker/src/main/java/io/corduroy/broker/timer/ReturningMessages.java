@@ -1,6 +1,6 @@
 package io.corduroy.broker.timer;
 
-import io.corduroy.broker.state.Subscription;
+import io.corduroy.broker.state.destination.Subscription;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.LaneRangeSet;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package io.corduroy.broker.transaction;
 
 import io.corduroy.broker.attachment.TransactionDraft;
-import io.corduroy.broker.state.Destination;
-import io.corduroy.broker.state.NumberMap;
+import io.corduroy.broker.collection.NumberMap;
 import io.corduroy.broker.state.PartitionState;
-import io.corduroy.broker.state.SentId;
+import io.corduroy.broker.state.destination.Destination;
+import io.corduroy.broker.state.duplicate.SentId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

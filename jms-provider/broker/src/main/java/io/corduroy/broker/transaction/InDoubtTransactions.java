@@ -1,16 +1,16 @@
 package io.corduroy.broker.transaction;
 
 import io.corduroy.broker.attachment.TransactionDraft;
+import io.corduroy.broker.collection.NumberMap;
 import io.corduroy.broker.delivery.Dispatcher;
 import io.corduroy.broker.delivery.SubscriptionDelivery;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.port.Effects;
-import io.corduroy.broker.state.NumberMap;
 import io.corduroy.broker.state.PartitionState;
-import io.corduroy.broker.state.Prepared;
-import io.corduroy.broker.state.Subscription;
-import io.corduroy.broker.state.Transaction;
-import io.corduroy.broker.state.TransactionName;
+import io.corduroy.broker.state.destination.Subscription;
+import io.corduroy.broker.state.transaction.Prepared;
+import io.corduroy.broker.state.transaction.Transaction;
+import io.corduroy.broker.state.transaction.TransactionName;
 import io.corduroy.broker.timer.PartitionTimers;
 import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.protocol.BranchId;

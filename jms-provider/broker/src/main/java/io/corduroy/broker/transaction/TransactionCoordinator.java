@@ -1,13 +1,13 @@
 package io.corduroy.broker.transaction;
 
+import io.corduroy.broker.collection.NumberMap;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.port.Effects;
-import io.corduroy.broker.state.Decision;
-import io.corduroy.broker.state.NumberMap;
 import io.corduroy.broker.state.Preparations;
-import io.corduroy.broker.state.Prepared;
-import io.corduroy.broker.state.Transaction;
-import io.corduroy.broker.state.TransactionName;
+import io.corduroy.broker.state.transaction.Decision;
+import io.corduroy.broker.state.transaction.Prepared;
+import io.corduroy.broker.state.transaction.Transaction;
+import io.corduroy.broker.state.transaction.TransactionName;
 import io.corduroy.broker.timer.PartitionTimers;
 import io.corduroy.broker.tuning.Threshold;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package io.corduroy.broker.waiting;
 
 import static io.corduroy.broker.waiting.WaitingList.NONE;
 
-import io.corduroy.broker.state.NumberMap;
+import io.corduroy.broker.collection.NumberMap;
 import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.broker.waiting.GroupList.Shelf;
 import io.corduroy.broker.waiting.ReadCursors.Cursor;

@@ -3,8 +3,8 @@ package io.corduroy.broker.waiting;
 import static io.corduroy.broker.waiting.WaitingList.NONE;
 
 import io.corduroy.broker.lane.LaneProgress;
-import io.corduroy.broker.state.SelectorBudget;
-import io.corduroy.broker.state.SelectorView;
+import io.corduroy.broker.state.selector.SelectorBudget;
+import io.corduroy.broker.state.selector.SelectorView;
 import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.broker.waiting.ReadCursors.Cursor;
 import io.corduroy.broker.waiting.Selection.InLane;

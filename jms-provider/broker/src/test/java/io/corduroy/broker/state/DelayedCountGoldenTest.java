@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.corduroy.broker.lane.LaneMemory;
 import io.corduroy.broker.record.RecordWriter;
 import io.corduroy.broker.schedule.DelayedMessage;
+import io.corduroy.broker.state.destination.Destination;
+import io.corduroy.broker.state.message.Liveness;
 import io.corduroy.log.CheckpointState;
 import io.corduroy.log.KeptEntry;
 import io.corduroy.protocol.DestinationName;

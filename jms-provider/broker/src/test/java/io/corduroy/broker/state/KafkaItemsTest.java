@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.corduroy.broker.state.checkpoint.ItemType;
 import io.corduroy.broker.state.checkpoint.ItemWriter;
 import io.corduroy.broker.state.kafka.ProducerRow;
+import io.corduroy.broker.state.message.Liveness;
 import io.corduroy.protocol.group.GroupOffset;
 import java.io.IOException;
 import java.io.InputStream;

@@ -3,6 +3,9 @@ package io.corduroy.broker.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.broker.record.RecordWriter;
+import io.corduroy.broker.state.destination.Destination;
+import io.corduroy.broker.state.destination.Load;
+import io.corduroy.broker.state.message.Liveness;
 import io.corduroy.protocol.DestinationName;
 import java.io.IOException;
 import java.nio.ByteBuffer;

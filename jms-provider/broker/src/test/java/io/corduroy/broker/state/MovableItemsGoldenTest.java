@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.broker.record.RecordWriter;
 import io.corduroy.broker.state.checkpoint.ItemWriter;
+import io.corduroy.broker.state.message.Liveness;
 import io.corduroy.protocol.DestinationName;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;

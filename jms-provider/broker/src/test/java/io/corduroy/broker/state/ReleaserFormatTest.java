@@ -2,7 +2,9 @@ package io.corduroy.broker.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.broker.collection.CountMap;
 import io.corduroy.broker.state.checkpoint.ItemWriter;
+import io.corduroy.broker.state.destination.Subscription;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import org.junit.jupiter.api.Test;

@@ -3,6 +3,9 @@ package io.corduroy.broker.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.broker.record.Varints;
+import io.corduroy.broker.state.message.Liveness;
+import io.corduroy.broker.state.transaction.Branches;
+import io.corduroy.broker.state.transaction.TransactionName;
 import io.corduroy.protocol.BranchId;
 import io.corduroy.protocol.BranchState;
 import io.corduroy.protocol.ClientInstanceId;

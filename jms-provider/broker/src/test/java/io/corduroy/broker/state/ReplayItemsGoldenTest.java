@@ -7,6 +7,7 @@ import io.corduroy.broker.index.Span;
 import io.corduroy.broker.lane.ReplayCursor;
 import io.corduroy.broker.record.RecordWriter;
 import io.corduroy.broker.state.checkpoint.ItemWriter;
+import io.corduroy.broker.state.message.Liveness;
 import io.corduroy.protocol.DestinationName;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;

@@ -1,7 +1,7 @@
 package io.corduroy.cli.transfer;
 
 import io.corduroy.broker.record.MessageRecord;
-import io.corduroy.broker.state.StrandedMessages;
+import io.corduroy.broker.state.offline.StrandedMessages;
 import io.corduroy.client.CorduroyDestination;
 import io.corduroy.client.message.MessageDecoder;
 import io.corduroy.client.message.ObjectAllowList;

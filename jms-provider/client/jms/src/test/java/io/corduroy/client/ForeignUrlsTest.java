@@ -7,7 +7,7 @@ import io.corduroy.client.config.BrokerUrl;
 import io.corduroy.client.config.ClientOptions;
 import io.corduroy.client.link.ClientTls;
 import io.corduroy.client.url.ForeignUrls;
-import io.corduroy.transport.TlsOptions.KeyStoreFile;
+import io.corduroy.transport.tls.TlsOptions.KeyStoreFile;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Properties;

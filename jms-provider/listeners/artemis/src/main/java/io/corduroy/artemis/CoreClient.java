@@ -6,7 +6,7 @@ import io.corduroy.client.engine.Nothing;
 import io.corduroy.gateway.Gateway;
 import io.corduroy.gateway.GatewayConnection;
 import io.corduroy.gateway.XaBranches;
-import io.corduroy.transport.MalformedFrameException;
+import io.corduroy.transport.codec.MalformedFrameException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;

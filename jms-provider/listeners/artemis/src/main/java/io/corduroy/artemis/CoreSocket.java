@@ -14,7 +14,7 @@ import io.corduroy.server.trace.FrameText;
 import io.corduroy.server.trace.FrameTrace;
 import io.corduroy.transport.CloseReason;
 import io.corduroy.transport.Link;
-import io.corduroy.transport.MalformedFrameException;
+import io.corduroy.transport.codec.MalformedFrameException;
 import java.nio.ByteBuffer;
 import java.util.Objects;
 import java.util.Set;

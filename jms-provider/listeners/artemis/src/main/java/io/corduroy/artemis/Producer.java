@@ -13,7 +13,7 @@ import io.corduroy.gateway.Sender;
 import io.corduroy.gateway.Transaction;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
-import io.corduroy.transport.MalformedFrameException;
+import io.corduroy.transport.codec.MalformedFrameException;
 import jakarta.jms.JMSException;
 import java.nio.ByteBuffer;
 import java.util.function.Consumer;

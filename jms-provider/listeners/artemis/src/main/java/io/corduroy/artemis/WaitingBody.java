@@ -1,6 +1,6 @@
 package io.corduroy.artemis;
 
-import io.corduroy.transport.DispatchRoom;
+import io.corduroy.transport.budget.DispatchRoom;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 

@@ -5,7 +5,7 @@ import io.corduroy.client.engine.Nothing;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.server.partition.LoopTasks;
 import io.corduroy.transport.Link;
-import io.corduroy.transport.Loop;
+import io.corduroy.transport.loop.Loop;
 import java.util.Optional;
 import java.util.function.Consumer;
 

@@ -5,7 +5,7 @@ import io.corduroy.client.engine.Delivery;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.LaneRangeSet;
 import io.corduroy.protocol.Times;
-import io.corduroy.transport.Cancellable;
+import io.corduroy.transport.loop.Cancellable;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

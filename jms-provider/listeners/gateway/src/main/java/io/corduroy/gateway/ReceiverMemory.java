@@ -1,8 +1,8 @@
 package io.corduroy.gateway;
 
 import io.corduroy.client.engine.Delivery;
-import io.corduroy.transport.BufferBudget;
-import io.corduroy.transport.DispatchRoom;
+import io.corduroy.transport.budget.BufferBudget;
+import io.corduroy.transport.budget.DispatchRoom;
 
 /** Decides whether the node has memory to keep a receiver's next message, and to track it until it is settled. */
 final class ReceiverMemory {

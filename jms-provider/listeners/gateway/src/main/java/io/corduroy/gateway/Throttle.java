@@ -1,6 +1,6 @@
 package io.corduroy.gateway;
 
-import io.corduroy.transport.Cancellable;
+import io.corduroy.transport.loop.Cancellable;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;

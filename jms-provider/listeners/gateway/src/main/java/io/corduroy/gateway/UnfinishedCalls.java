@@ -1,7 +1,7 @@
 package io.corduroy.gateway;
 
-import io.corduroy.transport.BufferBudget;
 import io.corduroy.transport.Link;
+import io.corduroy.transport.budget.BufferBudget;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 

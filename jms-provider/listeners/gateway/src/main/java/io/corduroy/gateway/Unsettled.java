@@ -4,7 +4,7 @@ import io.corduroy.client.engine.Delivery;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.LaneRangeSet;
 import io.corduroy.protocol.Origin;
-import io.corduroy.transport.Cancellable;
+import io.corduroy.transport.loop.Cancellable;
 import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.List;

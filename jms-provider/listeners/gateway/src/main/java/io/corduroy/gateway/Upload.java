@@ -1,7 +1,7 @@
 package io.corduroy.gateway;
 
-import io.corduroy.transport.BufferBudget;
-import io.corduroy.transport.MemoryPool;
+import io.corduroy.transport.budget.BufferBudget;
+import io.corduroy.transport.budget.MemoryPool;
 import java.util.LinkedHashSet;
 import java.util.Set;
 

@@ -2,8 +2,8 @@ package io.corduroy.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.corduroy.transport.BufferBudget;
-import io.corduroy.transport.MemoryPool;
+import io.corduroy.transport.budget.BufferBudget;
+import io.corduroy.transport.budget.MemoryPool;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

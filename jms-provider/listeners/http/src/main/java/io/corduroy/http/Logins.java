@@ -8,7 +8,7 @@ import io.corduroy.server.config.Settings;
 import io.corduroy.server.login.Authenticator;
 import io.corduroy.server.login.BasicCredentials;
 import io.corduroy.server.login.Identity;
-import io.corduroy.transport.TlsOptions;
+import io.corduroy.transport.tls.TlsOptions;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.OptionalInt;

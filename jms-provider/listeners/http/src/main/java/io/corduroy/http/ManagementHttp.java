@@ -8,7 +8,7 @@ import io.corduroy.server.config.HttpSettings;
 import io.corduroy.server.config.ListenAddress;
 import io.corduroy.server.link.DescriptorShares;
 import io.corduroy.transport.Listener;
-import io.corduroy.transport.ReloadingTls;
+import io.corduroy.transport.tls.ReloadingTls;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Optional;

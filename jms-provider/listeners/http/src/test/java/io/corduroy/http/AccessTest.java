@@ -8,7 +8,7 @@ import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.login.Authenticator;
 import io.corduroy.server.login.Identity;
 import io.corduroy.transport.LocalPorts;
-import io.corduroy.transport.TlsOptions;
+import io.corduroy.transport.tls.TlsOptions;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

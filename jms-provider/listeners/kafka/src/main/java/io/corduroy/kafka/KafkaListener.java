@@ -10,11 +10,11 @@ import io.corduroy.server.heap.Heap;
 import io.corduroy.server.heap.Share;
 import io.corduroy.server.listener.ListenerContext;
 import io.corduroy.server.listener.ListenerService;
-import io.corduroy.transport.BufferBudget;
-import io.corduroy.transport.MemoryPool;
 import io.corduroy.transport.PortProtocol;
 import io.corduroy.transport.RefusalLog;
 import io.corduroy.transport.TcpTransport;
+import io.corduroy.transport.budget.BufferBudget;
+import io.corduroy.transport.budget.MemoryPool;
 import java.io.IOException;
 
 /** Serves {@code kafka.address}. */

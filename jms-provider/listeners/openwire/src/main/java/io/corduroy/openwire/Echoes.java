@@ -1,8 +1,8 @@
 package io.corduroy.openwire;
 
 import io.corduroy.openwire.wire.Command;
-import io.corduroy.transport.Cancellable;
 import io.corduroy.transport.Link;
+import io.corduroy.transport.loop.Cancellable;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 

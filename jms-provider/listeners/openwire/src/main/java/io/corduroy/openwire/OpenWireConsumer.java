@@ -15,7 +15,7 @@ import io.corduroy.openwire.wire.Destination;
 import io.corduroy.openwire.wire.Id;
 import io.corduroy.openwire.wire.Negotiation;
 import io.corduroy.openwire.wire.WireMessage;
-import io.corduroy.transport.Cancellable;
+import io.corduroy.transport.loop.Cancellable;
 import jakarta.jms.JMSException;
 import java.util.List;
 import java.util.Objects;

@@ -10,7 +10,7 @@ import io.corduroy.gateway.Outcome;
 import io.corduroy.gateway.Sender;
 import io.corduroy.gateway.Transaction;
 import io.corduroy.protocol.ErrorCode;
-import io.corduroy.transport.MalformedFrameException;
+import io.corduroy.transport.codec.MalformedFrameException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

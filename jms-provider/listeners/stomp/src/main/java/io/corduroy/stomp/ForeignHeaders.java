@@ -1,7 +1,7 @@
 package io.corduroy.stomp;
 
 import io.corduroy.client.engine.routing.NameSyntax;
-import io.corduroy.transport.MalformedFrameException;
+import io.corduroy.transport.codec.MalformedFrameException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

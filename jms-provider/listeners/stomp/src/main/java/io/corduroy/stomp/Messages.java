@@ -7,7 +7,7 @@ import io.corduroy.gateway.Utf8;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.message.BodyType;
 import io.corduroy.protocol.message.EncodedMessage;
-import io.corduroy.transport.MalformedFrameException;
+import io.corduroy.transport.codec.MalformedFrameException;
 import jakarta.jms.JMSException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

@@ -2,7 +2,7 @@ package io.corduroy.stomp;
 
 import io.corduroy.gateway.GrowingBuffer;
 import io.corduroy.gateway.Utf8;
-import io.corduroy.transport.MalformedFrameException;
+import io.corduroy.transport.codec.MalformedFrameException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;

@@ -13,7 +13,7 @@ import io.corduroy.gateway.websocket.WebSocketLink;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.server.text.Printable;
 import io.corduroy.transport.Link;
-import io.corduroy.transport.MalformedFrameException;
+import io.corduroy.transport.codec.MalformedFrameException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;

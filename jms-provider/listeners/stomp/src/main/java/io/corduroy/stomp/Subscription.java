@@ -9,7 +9,7 @@ import io.corduroy.gateway.GatewayConnection;
 import io.corduroy.gateway.InboundMessage;
 import io.corduroy.gateway.Receiver;
 import io.corduroy.gateway.Unsettled;
-import io.corduroy.transport.MalformedFrameException;
+import io.corduroy.transport.codec.MalformedFrameException;
 import jakarta.jms.JMSException;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -6,7 +6,7 @@ import io.corduroy.gateway.GatewayConnection;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.selector.Selector;
-import io.corduroy.transport.MalformedFrameException;
+import io.corduroy.transport.codec.MalformedFrameException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.corduroy.protocol.codec;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.frame.ClientFrame;
-import io.corduroy.transport.MalformedFrameException;
+import io.corduroy.transport.codec.MalformedFrameException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -14,7 +14,7 @@ import io.corduroy.protocol.frame.Frame;
 import io.corduroy.protocol.frame.FrameType;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.message.TextEncoding;
-import io.corduroy.transport.FrameOutput;
+import io.corduroy.transport.codec.FrameOutput;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;

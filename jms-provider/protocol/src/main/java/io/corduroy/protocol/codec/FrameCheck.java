@@ -2,8 +2,8 @@ package io.corduroy.protocol.codec;
 
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.message.TextEncoding;
-import io.corduroy.transport.FrameOutput;
 import io.corduroy.transport.channel.MultiplexedTransport;
+import io.corduroy.transport.codec.FrameOutput;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 

@@ -5,9 +5,9 @@ import io.corduroy.protocol.frame.Frame;
 import io.corduroy.protocol.frame.FrameType;
 import io.corduroy.protocol.frame.Heartbeat;
 import io.corduroy.protocol.frame.ServerFrame;
-import io.corduroy.transport.FrameCodec;
-import io.corduroy.transport.FrameOutput;
-import io.corduroy.transport.MalformedFrameException;
+import io.corduroy.transport.codec.FrameCodec;
+import io.corduroy.transport.codec.FrameOutput;
+import io.corduroy.transport.codec.MalformedFrameException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 

@@ -5,7 +5,7 @@ import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.MetadataImage;
 import io.corduroy.protocol.WireFeature;
 import io.corduroy.protocol.frame.ServerFrame;
-import io.corduroy.transport.MalformedFrameException;
+import io.corduroy.transport.codec.MalformedFrameException;
 import java.util.ArrayList;
 import java.util.List;
 

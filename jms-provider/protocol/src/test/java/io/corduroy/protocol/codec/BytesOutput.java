@@ -1,8 +1,8 @@
 package io.corduroy.protocol.codec;
 
 import io.corduroy.protocol.frame.Frame;
-import io.corduroy.transport.FrameCodec;
-import io.corduroy.transport.FrameOutput;
+import io.corduroy.transport.codec.FrameCodec;
+import io.corduroy.transport.codec.FrameOutput;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

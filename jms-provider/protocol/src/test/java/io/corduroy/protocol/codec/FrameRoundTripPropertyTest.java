@@ -3,8 +3,8 @@ package io.corduroy.protocol.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.protocol.frame.Frame;
-import io.corduroy.transport.FrameCodec;
-import io.corduroy.transport.MalformedFrameException;
+import io.corduroy.transport.codec.FrameCodec;
+import io.corduroy.transport.codec.MalformedFrameException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import net.jqwik.api.Arbitrary;

@@ -3,7 +3,7 @@ package io.corduroy.server.admin;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
 import io.corduroy.protocol.ErrorCode;
-import io.corduroy.transport.TaskGuard;
+import io.corduroy.transport.loop.TaskGuard;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;

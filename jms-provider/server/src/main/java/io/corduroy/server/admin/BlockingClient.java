@@ -6,7 +6,7 @@ import io.corduroy.client.engine.Delivery;
 import io.corduroy.client.engine.Failure;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.server.partition.LoopTasks;
-import io.corduroy.transport.Loop;
+import io.corduroy.transport.loop.Loop;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;

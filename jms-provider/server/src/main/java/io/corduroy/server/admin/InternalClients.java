@@ -18,7 +18,7 @@ import io.corduroy.server.health.Isolation;
 import io.corduroy.server.link.FrontDoor;
 import io.corduroy.server.link.QueryHandlers;
 import io.corduroy.server.listener.LocalLink;
-import io.corduroy.transport.Loop;
+import io.corduroy.transport.loop.Loop;
 import java.nio.ByteBuffer;
 import java.util.EnumMap;
 import java.util.List;

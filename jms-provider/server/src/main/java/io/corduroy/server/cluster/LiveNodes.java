@@ -3,7 +3,7 @@ package io.corduroy.server.cluster;
 import io.corduroy.metadata.ClusterImage;
 import io.corduroy.server.health.Problem;
 import io.corduroy.server.partition.LoopTasks;
-import io.corduroy.transport.Loop;
+import io.corduroy.transport.loop.Loop;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -21,7 +21,7 @@ import io.corduroy.replication.ReplicaConfig;
 import io.corduroy.server.config.ConfigException;
 import io.corduroy.server.disk.DiskWatch;
 import io.corduroy.server.partition.DiskThreads;
-import io.corduroy.transport.Loop;
+import io.corduroy.transport.loop.Loop;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;

@@ -5,7 +5,7 @@ import io.corduroy.protocol.mirror.Cut;
 import io.corduroy.protocol.mirror.MirrorRequest;
 import io.corduroy.server.partition.LogHolder;
 import io.corduroy.server.partition.LoopTasks;
-import io.corduroy.transport.Loop;
+import io.corduroy.transport.loop.Loop;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;

@@ -8,7 +8,7 @@ import io.corduroy.replication.Promise;
 import io.corduroy.server.partition.DiskThreads;
 import io.corduroy.server.partition.LoopTasks;
 import io.corduroy.server.partition.ReadMemory;
-import io.corduroy.transport.Loop;
+import io.corduroy.transport.loop.Loop;
 import java.io.IOException;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;

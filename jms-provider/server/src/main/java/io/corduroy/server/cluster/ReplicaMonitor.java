@@ -4,7 +4,7 @@ import io.corduroy.metadata.ClusterImage;
 import io.corduroy.metadata.Fact.Leads;
 import io.corduroy.server.cluster.ClusterHealth.PartitionHealth;
 import io.corduroy.server.partition.LoopTasks;
-import io.corduroy.transport.Loop;
+import io.corduroy.transport.loop.Loop;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.Map;

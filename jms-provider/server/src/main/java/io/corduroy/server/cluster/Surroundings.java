@@ -6,7 +6,7 @@ import io.corduroy.replication.ReplicaConfig;
 import io.corduroy.replication.wire.PeerFrame.Hello;
 import io.corduroy.server.config.ListenAddress;
 import io.corduroy.server.config.NodeConfig;
-import io.corduroy.transport.Loops;
+import io.corduroy.transport.loop.Loops;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package io.corduroy.server.config;
 
-import io.corduroy.transport.TlsOptions.KeyStoreFile;
-import io.corduroy.transport.TlsOptions.Material;
-import io.corduroy.transport.TlsOptions.PemFiles;
+import io.corduroy.transport.tls.TlsOptions.KeyStoreFile;
+import io.corduroy.transport.tls.TlsOptions.Material;
+import io.corduroy.transport.tls.TlsOptions.PemFiles;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

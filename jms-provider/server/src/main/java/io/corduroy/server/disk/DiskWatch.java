@@ -4,7 +4,7 @@ import io.corduroy.log.storage.DiskFullException;
 import io.corduroy.log.storage.LogFile;
 import io.corduroy.log.storage.Storage;
 import io.corduroy.metadata.DiskCondition;
-import io.corduroy.transport.Loop;
+import io.corduroy.transport.loop.Loop;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;

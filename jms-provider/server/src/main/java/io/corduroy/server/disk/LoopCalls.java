@@ -1,6 +1,6 @@
 package io.corduroy.server.disk;
 
-import io.corduroy.transport.SharedThread;
+import io.corduroy.transport.loop.SharedThread;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.concurrent.CompletableFuture;

@@ -1,6 +1,6 @@
 package io.corduroy.server.health;
 
-import io.corduroy.transport.Validity;
+import io.corduroy.transport.tls.Validity;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumMap;

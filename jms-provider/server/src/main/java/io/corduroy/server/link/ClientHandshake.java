@@ -1,7 +1,7 @@
 package io.corduroy.server.link;
 
 import io.corduroy.broker.access.AuditLog;
-import io.corduroy.broker.state.Producer;
+import io.corduroy.broker.state.client.Producer;
 import io.corduroy.protocol.AccessTokens;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.Inspection;
@@ -18,8 +18,8 @@ import io.corduroy.server.login.Authenticator;
 import io.corduroy.server.login.Grant;
 import io.corduroy.server.login.Identity;
 import io.corduroy.server.partition.ClientLogin;
-import io.corduroy.transport.Cancellable;
 import io.corduroy.transport.Link;
+import io.corduroy.transport.loop.Cancellable;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletionStage;

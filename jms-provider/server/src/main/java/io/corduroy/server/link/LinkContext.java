@@ -9,7 +9,7 @@ import io.corduroy.protocol.frame.Frame;
 import io.corduroy.server.health.Isolation;
 import io.corduroy.server.login.Authenticator;
 import io.corduroy.server.partition.PartitionDoor;
-import io.corduroy.transport.FrameCodec;
+import io.corduroy.transport.codec.FrameCodec;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

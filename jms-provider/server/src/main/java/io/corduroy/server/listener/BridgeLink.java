@@ -7,7 +7,7 @@ import io.corduroy.server.link.AuthenticatingLink;
 import io.corduroy.server.login.Authentication;
 import io.corduroy.server.partition.LoopTasks;
 import io.corduroy.transport.Link;
-import io.corduroy.transport.Loop;
+import io.corduroy.transport.loop.Loop;
 import java.security.cert.X509Certificate;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;

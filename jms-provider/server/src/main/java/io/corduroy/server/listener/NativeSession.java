@@ -15,7 +15,7 @@ import io.corduroy.server.login.Authentication;
 import io.corduroy.transport.CloseReason;
 import io.corduroy.transport.Link;
 import io.corduroy.transport.LinkHandler;
-import io.corduroy.transport.Loop;
+import io.corduroy.transport.loop.Loop;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,12 +1,12 @@
 package io.corduroy.server.login;
 
 import io.corduroy.server.config.ConfigException;
-import io.corduroy.server.config.LoginSettings;
 import io.corduroy.server.config.LoginSettings.CertificateName;
+import io.corduroy.server.config.LoginSettings;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.config.OAuthSettings;
 import io.corduroy.server.config.Settings;
-import io.corduroy.transport.TlsOptions.ClientAuth;
+import io.corduroy.transport.tls.TlsOptions.ClientAuth;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.corduroy.server.metrics;
 
 import io.corduroy.server.health.Problem;
-import io.corduroy.transport.TaskGuard;
+import io.corduroy.transport.loop.TaskGuard;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.io.IOException;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.corduroy.server.mirror;
 import io.corduroy.broker.PartitionEngine;
 import io.corduroy.broker.Replication;
 import io.corduroy.broker.access.AccessPolicy;
-import io.corduroy.broker.state.LogAtRest;
+import io.corduroy.broker.state.offline.LogAtRest;
 import io.corduroy.log.BatchAssembler;
 import io.corduroy.log.FlushTask;
 import io.corduroy.log.MaintenanceTask;

@@ -2,7 +2,7 @@ package io.corduroy.server.mirror;
 
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.mirror.MirrorRequest;
-import io.corduroy.transport.Loop;
+import io.corduroy.transport.loop.Loop;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.Set;

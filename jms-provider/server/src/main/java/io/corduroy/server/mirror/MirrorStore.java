@@ -2,8 +2,8 @@ package io.corduroy.server.mirror;
 
 import io.corduroy.broker.access.AccessPolicy;
 import io.corduroy.broker.record.ClusterLevel;
-import io.corduroy.broker.state.LogAtRest;
-import io.corduroy.broker.state.PromotedCut;
+import io.corduroy.broker.state.offline.LogAtRest;
+import io.corduroy.broker.state.offline.PromotedCut;
 import io.corduroy.broker.storage.IncompleteBranches;
 import io.corduroy.broker.storage.Promotion;
 import io.corduroy.broker.storage.RestoredLog;

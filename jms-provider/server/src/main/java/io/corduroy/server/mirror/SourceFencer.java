@@ -2,7 +2,7 @@ package io.corduroy.server.mirror;
 
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.MetadataImage;
-import io.corduroy.transport.Loops;
+import io.corduroy.transport.loop.Loops;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.corduroy.server.partition;
 
-import io.corduroy.broker.state.Liveness;
 import io.corduroy.broker.state.PartitionState;
+import io.corduroy.broker.state.message.Liveness;
 
 /** Loads and links the code of a checkpoint, which the first one would otherwise do on its partition's loop, under load. */
 public final class CheckpointWarmUp {

@@ -2,9 +2,9 @@ package io.corduroy.server.partition;
 
 import io.corduroy.broker.PartitionEngine;
 import io.corduroy.broker.delivery.SubscriptionDelivery;
-import io.corduroy.broker.state.Destination;
-import io.corduroy.broker.state.Subscription;
-import io.corduroy.broker.state.Traffic;
+import io.corduroy.broker.state.destination.Destination;
+import io.corduroy.broker.state.destination.Subscription;
+import io.corduroy.broker.state.destination.Traffic;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.server.metrics.DestinationSnapshot;
 import io.corduroy.server.metrics.DispatchSnapshot;

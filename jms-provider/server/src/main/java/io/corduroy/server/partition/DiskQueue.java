@@ -1,6 +1,6 @@
 package io.corduroy.server.partition;
 
-import io.corduroy.transport.TaskGuard;
+import io.corduroy.transport.loop.TaskGuard;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;

@@ -9,7 +9,7 @@ import io.corduroy.log.ReadTask;
 import io.corduroy.server.metrics.FlushMeter;
 import io.corduroy.server.metrics.Stage;
 import io.corduroy.server.partition.EngineTurns.Step;
-import io.corduroy.transport.Loop;
+import io.corduroy.transport.loop.Loop;
 import java.io.IOException;
 import java.util.function.Supplier;
 

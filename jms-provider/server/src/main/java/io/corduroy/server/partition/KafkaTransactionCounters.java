@@ -1,7 +1,7 @@
 package io.corduroy.server.partition;
 
 import io.corduroy.broker.state.PartitionState;
-import io.corduroy.broker.state.TransactionalIds;
+import io.corduroy.broker.state.kafka.TransactionalIds;
 import io.corduroy.protocol.transaction.TransactionView;
 import io.corduroy.server.metrics.KafkaTransactionSnapshot;
 

@@ -7,7 +7,7 @@ import io.corduroy.log.PartitionLog;
 import io.corduroy.metadata.PartitionCounts;
 import io.corduroy.protocol.mirror.Cut;
 import io.corduroy.protocol.mirror.MirrorRequest;
-import io.corduroy.transport.Loop;
+import io.corduroy.transport.loop.Loop;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.corduroy.server.partition;
 
-import io.corduroy.transport.Loop;
+import io.corduroy.transport.loop.Loop;
 import java.util.concurrent.RejectedExecutionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -24,7 +24,7 @@ import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.message.KafkaBatchDecoder;
 import io.corduroy.server.metrics.PartitionSnapshot;
 import io.corduroy.server.partition.EngineTurns.FixedRole;
-import io.corduroy.transport.Loop;
+import io.corduroy.transport.loop.Loop;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package io.corduroy.server.partition;
 
-import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
-import io.corduroy.broker.state.Traffic;
+import io.corduroy.broker.state.destination.Destination;
+import io.corduroy.broker.state.destination.Traffic;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.server.metrics.Rates;
 import io.corduroy.server.metrics.TrafficCounts;

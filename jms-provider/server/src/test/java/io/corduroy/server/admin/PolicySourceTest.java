@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.protocol.MetadataImage;
 import io.corduroy.server.access.NodeAccess;
-import io.corduroy.transport.Loop;
+import io.corduroy.transport.loop.Loop;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;

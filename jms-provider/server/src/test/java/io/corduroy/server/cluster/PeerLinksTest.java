@@ -2,21 +2,21 @@ package io.corduroy.server.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.corduroy.replication.PeerMessage;
 import io.corduroy.replication.PeerMessage.TakeOver;
+import io.corduroy.replication.PeerMessage;
 import io.corduroy.replication.Release;
 import io.corduroy.replication.wire.PeerCodec;
-import io.corduroy.replication.wire.PeerFrame;
 import io.corduroy.replication.wire.PeerFrame.Hello;
 import io.corduroy.replication.wire.PeerFrame.Said;
+import io.corduroy.replication.wire.PeerFrame;
 import io.corduroy.server.config.ListenAddress;
 import io.corduroy.transport.CloseReason;
 import io.corduroy.transport.Link;
 import io.corduroy.transport.LinkHandler;
 import io.corduroy.transport.LinkOptions;
-import io.corduroy.transport.Loops;
 import io.corduroy.transport.TcpListener;
 import io.corduroy.transport.TcpTransport;
+import io.corduroy.transport.loop.Loops;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.corduroy.broker.storage.MirrorContacts;
 import io.corduroy.metadata.DiskCondition;
-import io.corduroy.transport.Validity;
+import io.corduroy.transport.tls.Validity;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,6 @@
 package io.corduroy.server.link;
 
-import io.corduroy.transport.FrameOutput;
+import io.corduroy.transport.codec.FrameOutput;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 

@@ -1,14 +1,14 @@
 package io.corduroy.server.link;
 
 import io.corduroy.protocol.ClientInstanceId;
-import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ClientFrame.Attach;
 import io.corduroy.protocol.frame.ClientFrame.Command;
+import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.server.partition.ClientLogin;
 import io.corduroy.server.partition.ClientPort;
 import io.corduroy.server.partition.PartitionDoor;
-import io.corduroy.transport.Loop;
+import io.corduroy.transport.loop.Loop;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;

@@ -14,7 +14,7 @@ import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.frame.ServerFrame;
-import io.corduroy.transport.Loops;
+import io.corduroy.transport.loop.Loops;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Optional;

@@ -10,7 +10,7 @@ import io.corduroy.log.OpenedLog;
 import io.corduroy.log.PartitionLog;
 import io.corduroy.log.storage.MemoryStorage;
 import io.corduroy.log.storage.Storage;
-import io.corduroy.transport.Loops;
+import io.corduroy.transport.loop.Loops;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

@@ -13,7 +13,7 @@ import io.corduroy.log.storage.MemoryStorage;
 import io.corduroy.log.storage.Storage;
 import io.corduroy.server.metrics.Stage;
 import io.corduroy.server.metrics.StallSnapshot;
-import io.corduroy.transport.Loops;
+import io.corduroy.transport.loop.Loops;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;

@@ -23,7 +23,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** Numbered messages with every body and property type. Numbers 6 to 11 have large bodies. */
 @NullMarked
-final class Samples {
+public final class Samples {
     private static final long TIME_TO_LIVE_MS = 86_400_000;
     private static final Map<String, Object> VALUES = new TreeMap<>(Map.of(
             "z",
@@ -48,7 +48,7 @@ final class Samples {
 
     private Samples() {}
 
-    static void send(Connection connection, String queue, int count) throws JMSException {
+    public static void send(Connection connection, String queue, int count) throws JMSException {
         try (Session session = connection.createSession(true, Session.SESSION_TRANSACTED)) {
             MessageProducer producer = session.createProducer(session.createQueue(queue));
             Topic replies = session.createTopic("replies");

@@ -23,15 +23,15 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A server with three partitions, and the command line pointed at it. */
 @NullMarked
-@SuppressWarnings("NullAway.Init") // set by JUnit
+@SuppressWarnings("NullAway.Init") public // set by JUnit
 abstract class TransferFixture {
     static Node node;
-    static String url;
+    public static String url;
     static Connection connection;
-    static Session session;
+    public static Session session;
 
     @TempDir
-    Path directory;
+    public Path directory;
 
     @BeforeAll
     static void start() throws Exception {
@@ -50,7 +50,7 @@ abstract class TransferFixture {
     }
 
     /** Runs a command, checks its exit status, and returns all that it printed. */
-    static String run(int status, Object... arguments) {
+    public static String run(int status, Object... arguments) {
         StringWriter text = new StringWriter();
         PrintWriter out = new PrintWriter(text);
         int actual = Main.commandLine(arguments[0].toString())
@@ -62,14 +62,14 @@ abstract class TransferFixture {
         return text.toString();
     }
 
-    static long depth(String queue) throws JMSException {
+    public static long depth(String queue) throws JMSException {
         return Long.parseLong(((AdminConnection) connection)
                 .administer(AdminVerb.QUEUE_STAT, Map.of("name", queue))
                 .get(0)
                 .get("messages"));
     }
 
-    static void assertHasSamples(String queue, int count) throws JMSException {
+    public static void assertHasSamples(String queue, int count) throws JMSException {
         assertThat(depth(queue)).isEqualTo(count);
         try (MessageConsumer consumer = session.createConsumer(session.createQueue(queue))) {
             for (int n = 0; n < count; n++) {

@@ -25,7 +25,7 @@ import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.message.EncodedMessage;
 import io.corduroy.protocol.message.MessageEncoder;
-import io.corduroy.transport.MalformedFrameException;
+import io.corduroy.transport.codec.MalformedFrameException;
 import jakarta.jms.JMSException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

@@ -8,7 +8,7 @@ import io.corduroy.kafka.record.BatchWriter;
 import io.corduroy.kafka.wire.KafkaRequest;
 import io.corduroy.protocol.message.EncodedMessage;
 import io.corduroy.protocol.message.MessageBatch;
-import io.corduroy.transport.MalformedFrameException;
+import io.corduroy.transport.codec.MalformedFrameException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -14,7 +14,7 @@ import io.corduroy.openwire.wire.WireMessage;
 import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.message.EncodedMessage;
 import io.corduroy.protocol.message.MessageEncoder;
-import io.corduroy.transport.MalformedFrameException;
+import io.corduroy.transport.codec.MalformedFrameException;
 import jakarta.jms.JMSException;
 import java.io.IOException;
 import java.nio.ByteBuffer;

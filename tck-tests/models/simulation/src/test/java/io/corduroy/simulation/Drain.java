@@ -3,9 +3,9 @@ package io.corduroy.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.broker.lane.Lane;
-import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
-import io.corduroy.broker.state.Subscription;
+import io.corduroy.broker.state.destination.Destination;
+import io.corduroy.broker.state.destination.Subscription;
 import io.corduroy.broker.state.kafka.StoredGroup;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.ConsumerSpec;

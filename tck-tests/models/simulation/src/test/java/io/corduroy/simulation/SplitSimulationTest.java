@@ -7,7 +7,7 @@ import io.corduroy.log.sim.DiskFault;
 import io.corduroy.log.sim.SimulatedCrash;
 import io.corduroy.log.sim.SimulatedDisk;
 import io.corduroy.log.storage.DiskFullException;
-import io.corduroy.server.DirectorySplit;
+import io.corduroy.server.offline.DirectorySplit;
 import io.corduroy.simulation.history.Totals;
 import io.corduroy.simulation.node.StateComparison;
 import java.io.IOException;

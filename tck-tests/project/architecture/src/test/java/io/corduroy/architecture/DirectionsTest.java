@@ -184,7 +184,7 @@ class DirectionsTest {
             .that()
             .resideInAnyPackage("io.corduroy.client..", "io.corduroy.transport..", "io.corduroy.protocol..")
             .and()
-            .doNotHaveFullyQualifiedName("io.corduroy.transport.Log")
+            .doNotHaveFullyQualifiedName("io.corduroy.transport.loop.Log")
             .should()
             .dependOnClassesThat()
             .haveFullyQualifiedName("org.slf4j.LoggerFactory");

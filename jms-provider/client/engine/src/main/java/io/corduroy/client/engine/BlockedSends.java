@@ -5,7 +5,7 @@ import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.frame.ClientFrame.AwaitRoom;
 import io.corduroy.protocol.frame.ClientFrame.ExceedLimit;
 import io.corduroy.protocol.frame.ServerFrame.SendRejected;
-import io.corduroy.transport.Log;
+import io.corduroy.transport.loop.Log;
 import java.util.List;
 
 /**

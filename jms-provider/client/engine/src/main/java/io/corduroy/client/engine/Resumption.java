@@ -8,7 +8,7 @@ import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame.Attached;
 import io.corduroy.protocol.frame.ServerFrame.DestinationOpened;
 import io.corduroy.protocol.frame.ServerFrame.ProducerOpened;
-import io.corduroy.transport.Log;
+import io.corduroy.transport.loop.Log;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

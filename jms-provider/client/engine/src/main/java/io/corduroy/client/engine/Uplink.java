@@ -10,7 +10,7 @@ import io.corduroy.protocol.frame.ClientFrame.Bye;
 import io.corduroy.protocol.frame.ClientFrame.Command;
 import io.corduroy.protocol.frame.ClientFrame.Hello;
 import io.corduroy.protocol.frame.ServerFrame.Refused;
-import io.corduroy.transport.Log;
+import io.corduroy.transport.loop.Log;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 

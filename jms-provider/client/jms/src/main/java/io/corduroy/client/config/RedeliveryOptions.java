@@ -4,7 +4,7 @@ import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.DestinationSettings;
 import io.corduroy.protocol.DestinationSpelling;
 import io.corduroy.protocol.InvalidArgumentException;
-import io.corduroy.transport.Log;
+import io.corduroy.transport.loop.Log;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

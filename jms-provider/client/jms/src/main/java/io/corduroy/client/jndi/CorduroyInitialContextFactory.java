@@ -2,7 +2,7 @@ package io.corduroy.client.jndi;
 
 import io.corduroy.client.CorduroyQueue;
 import io.corduroy.client.CorduroyTopic;
-import io.corduroy.transport.Log;
+import io.corduroy.transport.loop.Log;
 import java.util.ArrayList;
 import java.util.Hashtable;
 import java.util.List;

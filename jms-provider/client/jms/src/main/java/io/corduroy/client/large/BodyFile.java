@@ -1,7 +1,7 @@
 package io.corduroy.client.large;
 
 import io.corduroy.client.message.LargeBody;
-import io.corduroy.transport.Log;
+import io.corduroy.transport.loop.Log;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.RandomAccessFile;

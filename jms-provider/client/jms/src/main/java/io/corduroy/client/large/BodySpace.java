@@ -1,7 +1,7 @@
 package io.corduroy.client.large;
 
 import io.corduroy.client.error.JmsExceptions;
-import io.corduroy.transport.Log;
+import io.corduroy.transport.loop.Log;
 import jakarta.jms.JMSException;
 import java.io.File;
 import java.io.IOException;

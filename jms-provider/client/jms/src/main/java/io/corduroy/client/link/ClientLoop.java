@@ -1,8 +1,8 @@
 package io.corduroy.client.link;
 
-import io.corduroy.transport.Log;
-import io.corduroy.transport.Loop;
-import io.corduroy.transport.Loops;
+import io.corduroy.transport.loop.Log;
+import io.corduroy.transport.loop.Loop;
+import io.corduroy.transport.loop.Loops;
 import java.util.Map;
 import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;

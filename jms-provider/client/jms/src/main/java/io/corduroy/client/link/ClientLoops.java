@@ -1,7 +1,7 @@
 package io.corduroy.client.link;
 
-import io.corduroy.transport.Loop;
-import io.corduroy.transport.Loops;
+import io.corduroy.transport.loop.Loop;
+import io.corduroy.transport.loop.Loops;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

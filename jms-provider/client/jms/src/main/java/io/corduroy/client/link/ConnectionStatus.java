@@ -3,7 +3,7 @@ package io.corduroy.client.link;
 import io.corduroy.client.engine.Failure;
 import io.corduroy.client.error.JmsExceptions;
 import io.corduroy.transport.Link;
-import io.corduroy.transport.Log;
+import io.corduroy.transport.loop.Log;
 import jakarta.jms.JMSException;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;

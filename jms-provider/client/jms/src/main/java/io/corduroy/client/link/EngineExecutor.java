@@ -1,8 +1,8 @@
 package io.corduroy.client.link;
 
 import io.corduroy.client.engine.ClientEngine;
-import io.corduroy.transport.Log;
-import io.corduroy.transport.Loop;
+import io.corduroy.transport.loop.Log;
+import io.corduroy.transport.loop.Loop;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ConcurrentLinkedQueue;

@@ -15,7 +15,7 @@ import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.transport.CloseReason;
 import io.corduroy.transport.Link;
 import io.corduroy.transport.LinkHandler;
-import io.corduroy.transport.Loop;
+import io.corduroy.transport.loop.Loop;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.corduroy.client.link;
 
-import io.corduroy.transport.Log;
-import io.corduroy.transport.SharedThread;
+import io.corduroy.transport.loop.Log;
+import io.corduroy.transport.loop.SharedThread;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

@@ -3,7 +3,7 @@ package io.corduroy.client.link;
 import io.corduroy.client.config.ClientOptions;
 import io.corduroy.transport.Link;
 import io.corduroy.transport.LinkOptions;
-import io.corduroy.transport.TlsOptions;
+import io.corduroy.transport.tls.TlsOptions;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;

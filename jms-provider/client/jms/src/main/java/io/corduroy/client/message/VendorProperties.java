@@ -1,7 +1,7 @@
 package io.corduroy.client.message;
 
 import io.corduroy.client.engine.routing.ForeignSelector;
-import io.corduroy.transport.Log;
+import io.corduroy.transport.loop.Log;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;

@@ -2,7 +2,7 @@ package io.corduroy.client.oauth;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.corduroy.transport.Log;
+import io.corduroy.transport.loop.Log;
 import io.corduroy.transport.web.WebClient;
 import java.io.IOException;
 import java.net.URI;

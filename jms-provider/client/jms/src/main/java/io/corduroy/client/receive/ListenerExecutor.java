@@ -2,7 +2,7 @@ package io.corduroy.client.receive;
 
 import io.corduroy.client.link.BrokerWait;
 import io.corduroy.client.link.CloseDeadline;
-import io.corduroy.transport.Log;
+import io.corduroy.transport.loop.Log;
 import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.Queue;

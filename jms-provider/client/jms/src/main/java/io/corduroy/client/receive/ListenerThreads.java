@@ -1,6 +1,6 @@
 package io.corduroy.client.receive;
 
-import io.corduroy.transport.Log;
+import io.corduroy.transport.loop.Log;
 import java.security.AccessController;
 import java.security.PrivilegedAction;
 import java.util.Deque;

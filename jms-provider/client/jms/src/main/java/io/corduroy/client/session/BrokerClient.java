@@ -14,7 +14,7 @@ import io.corduroy.client.link.LinkConnector;
 import io.corduroy.client.oauth.TokenCache;
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.transport.Log;
+import io.corduroy.transport.loop.Log;
 import jakarta.jms.JMSException;
 import java.util.ArrayList;
 import java.util.List;

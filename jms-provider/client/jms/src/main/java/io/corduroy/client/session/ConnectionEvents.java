@@ -6,7 +6,7 @@ import io.corduroy.client.engine.Failure;
 import io.corduroy.client.engine.Gap;
 import io.corduroy.client.error.JmsExceptions;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.transport.Log;
+import io.corduroy.transport.loop.Log;
 import jakarta.jms.JMSException;
 import java.util.List;
 import java.util.function.Consumer;

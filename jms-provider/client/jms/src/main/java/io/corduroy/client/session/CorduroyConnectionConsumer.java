@@ -16,7 +16,7 @@ import io.corduroy.client.receive.SerialTask;
 import io.corduroy.client.spi.ContainerServerSession;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.LaneRangeSet;
-import io.corduroy.transport.Log;
+import io.corduroy.transport.loop.Log;
 import jakarta.jms.ConnectionConsumer;
 import jakarta.jms.IllegalStateException;
 import jakarta.jms.JMSException;

@@ -1,6 +1,6 @@
 package io.corduroy.client.session;
 
-import io.corduroy.transport.Log;
+import io.corduroy.transport.loop.Log;
 import jakarta.jms.ExceptionListener;
 import jakarta.jms.JMSException;
 import java.util.concurrent.Executor;

@@ -12,7 +12,7 @@ import io.corduroy.client.receive.DeliveryGate;
 import io.corduroy.client.receive.ReceiveDeadline;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.LaneRangeSet;
-import io.corduroy.transport.Log;
+import io.corduroy.transport.loop.Log;
 import jakarta.jms.JMSException;
 import jakarta.jms.Session;
 import java.util.ArrayList;

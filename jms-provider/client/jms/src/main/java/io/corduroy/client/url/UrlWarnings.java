@@ -1,6 +1,6 @@
 package io.corduroy.client.url;
 
-import io.corduroy.transport.Log;
+import io.corduroy.transport.loop.Log;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 

@@ -1,6 +1,6 @@
 package io.corduroy.client.xa;
 
-import io.corduroy.transport.SharedThread;
+import io.corduroy.transport.loop.SharedThread;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;

@@ -2,7 +2,7 @@ package io.corduroy.client.xa;
 
 import io.corduroy.client.engine.xa.BranchCompletion;
 import io.corduroy.protocol.LaneRange;
-import io.corduroy.transport.Log;
+import io.corduroy.transport.loop.Log;
 import jakarta.jms.JMSException;
 import java.util.List;
 import java.util.Map;

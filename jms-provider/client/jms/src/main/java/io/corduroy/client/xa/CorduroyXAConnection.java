@@ -3,7 +3,7 @@ package io.corduroy.client.xa;
 import io.corduroy.client.session.ConnectionSetup;
 import io.corduroy.client.session.CorduroyConnection;
 import io.corduroy.client.spi.MessagingDomain;
-import io.corduroy.transport.Log;
+import io.corduroy.transport.loop.Log;
 import jakarta.jms.JMSException;
 import jakarta.jms.XAQueueConnection;
 import jakarta.jms.XAQueueSession;

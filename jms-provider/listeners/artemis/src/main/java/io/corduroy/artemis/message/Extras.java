@@ -5,7 +5,7 @@ import io.corduroy.artemis.wire.WireInput;
 import io.corduroy.artemis.wire.WireMessage;
 import io.corduroy.artemis.wire.WireOutput;
 import io.corduroy.protocol.message.ForeignHeader;
-import io.corduroy.transport.MalformedFrameException;
+import io.corduroy.transport.codec.MalformedFrameException;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.Map;

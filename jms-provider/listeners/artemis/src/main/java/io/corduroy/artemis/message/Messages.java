@@ -12,7 +12,7 @@ import io.corduroy.protocol.message.DuplicateDetection;
 import io.corduroy.protocol.message.EncodedMessage;
 import io.corduroy.protocol.message.ForeignHeader;
 import io.corduroy.protocol.message.SenderProperties;
-import io.corduroy.transport.MalformedFrameException;
+import io.corduroy.transport.codec.MalformedFrameException;
 import jakarta.jms.JMSException;
 import jakarta.jms.MessageFormatException;
 import java.nio.ByteBuffer;

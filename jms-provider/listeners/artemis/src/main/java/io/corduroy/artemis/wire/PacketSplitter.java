@@ -2,7 +2,7 @@ package io.corduroy.artemis.wire;
 
 import io.corduroy.gateway.GrowingBuffer;
 import io.corduroy.transport.ForeignProtocols;
-import io.corduroy.transport.MalformedFrameException;
+import io.corduroy.transport.codec.MalformedFrameException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.corduroy.artemis.wire;
 
-import io.corduroy.transport.MalformedFrameException;
+import io.corduroy.transport.codec.MalformedFrameException;
 import java.util.StringJoiner;
 
 /** Turns the attributes of a new queue into the options of a name. Each is nullable, and older clients omit the last ones. */

@@ -2,7 +2,7 @@ package io.corduroy.artemis.wire;
 
 import io.corduroy.artemis.wire.Request.Xa.Step;
 import io.corduroy.protocol.BranchId;
-import io.corduroy.transport.MalformedFrameException;
+import io.corduroy.transport.codec.MalformedFrameException;
 import java.nio.ByteBuffer;
 import java.util.Objects;
 

@@ -1,6 +1,6 @@
 package io.corduroy.artemis.wire;
 
-import io.corduroy.transport.MalformedFrameException;
+import io.corduroy.transport.codec.MalformedFrameException;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.Map;

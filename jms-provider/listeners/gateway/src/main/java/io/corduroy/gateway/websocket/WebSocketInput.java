@@ -1,7 +1,7 @@
 package io.corduroy.gateway.websocket;
 
 import io.corduroy.gateway.GrowingBuffer;
-import io.corduroy.transport.MalformedFrameException;
+import io.corduroy.transport.codec.MalformedFrameException;
 import java.nio.ByteBuffer;
 
 /**

@@ -11,9 +11,9 @@ import static io.corduroy.gateway.websocket.WebSocketInput.TEXT;
 
 import io.corduroy.gateway.Utf8;
 import io.corduroy.protocol.ErrorCode;
-import io.corduroy.transport.DispatchRoom;
 import io.corduroy.transport.Link;
-import io.corduroy.transport.Loop;
+import io.corduroy.transport.budget.DispatchRoom;
+import io.corduroy.transport.loop.Loop;
 import java.nio.ByteBuffer;
 import java.security.cert.X509Certificate;
 import java.util.List;

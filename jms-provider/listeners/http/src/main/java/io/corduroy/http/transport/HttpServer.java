@@ -1,6 +1,6 @@
 package io.corduroy.http.transport;
 
-import io.corduroy.transport.ReloadingTls;
+import io.corduroy.transport.tls.ReloadingTls;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;

@@ -1,6 +1,6 @@
 package io.corduroy.kafka.api;
 
-import io.corduroy.transport.Loop;
+import io.corduroy.transport.loop.Loop;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;

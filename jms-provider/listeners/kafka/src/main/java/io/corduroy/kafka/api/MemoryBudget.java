@@ -1,6 +1,6 @@
 package io.corduroy.kafka.api;
 
-import io.corduroy.transport.MemoryPool;
+import io.corduroy.transport.budget.MemoryPool;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 

@@ -1,6 +1,6 @@
 package io.corduroy.kafka.api;
 
-import io.corduroy.transport.BufferBudget;
+import io.corduroy.transport.budget.BufferBudget;
 
 /** The heap that one connection's requests take, at each of their stages. On the connection's loop only. */
 public final class RequestMemory {

@@ -3,7 +3,7 @@ package io.corduroy.kafka.data;
 import io.corduroy.kafka.api.RequestMemory;
 import io.corduroy.kafka.record.BatchReader;
 import io.corduroy.kafka.record.ProducedBatch;
-import io.corduroy.transport.Loop;
+import io.corduroy.transport.loop.Loop;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.corduroy.kafka.data;
 
-import io.corduroy.transport.BufferBudget;
+import io.corduroy.transport.budget.BufferBudget;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**

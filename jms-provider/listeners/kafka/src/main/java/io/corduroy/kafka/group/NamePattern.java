@@ -4,7 +4,7 @@ import com.google.re2j.Matcher;
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
 import io.corduroy.kafka.api.Call;
-import io.corduroy.transport.Loop;
+import io.corduroy.transport.loop.Loop;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Iterator;

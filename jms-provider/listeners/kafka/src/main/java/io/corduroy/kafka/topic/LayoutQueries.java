@@ -6,7 +6,7 @@ import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.MetadataImage;
 import io.corduroy.server.listener.RequestFailure;
-import io.corduroy.transport.Cancellable;
+import io.corduroy.transport.loop.Cancellable;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

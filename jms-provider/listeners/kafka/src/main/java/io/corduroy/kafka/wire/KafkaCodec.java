@@ -1,7 +1,7 @@
 package io.corduroy.kafka.wire;
 
-import io.corduroy.transport.FrameCodec;
-import io.corduroy.transport.FrameOutput;
+import io.corduroy.transport.codec.FrameCodec;
+import io.corduroy.transport.codec.FrameOutput;
 import java.nio.ByteBuffer;
 import java.util.List;
 

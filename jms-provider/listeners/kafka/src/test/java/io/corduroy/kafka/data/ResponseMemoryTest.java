@@ -2,7 +2,7 @@ package io.corduroy.kafka.data;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.corduroy.transport.BufferBudget;
+import io.corduroy.transport.budget.BufferBudget;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 

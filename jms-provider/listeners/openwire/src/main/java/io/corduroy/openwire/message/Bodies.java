@@ -10,7 +10,7 @@ import io.corduroy.protocol.message.BodyType;
 import io.corduroy.protocol.message.MessageFields;
 import io.corduroy.protocol.message.ValueReader;
 import io.corduroy.protocol.message.ValueWriter;
-import io.corduroy.transport.MalformedFrameException;
+import io.corduroy.transport.codec.MalformedFrameException;
 import jakarta.jms.JMSException;
 import jakarta.jms.MessageFormatException;
 import java.nio.ByteBuffer;

@@ -3,7 +3,7 @@ package io.corduroy.openwire.message;
 import io.corduroy.openwire.wire.Primitives;
 import io.corduroy.openwire.wire.WireBuffer;
 import io.corduroy.protocol.message.ForeignHeader;
-import io.corduroy.transport.MalformedFrameException;
+import io.corduroy.transport.codec.MalformedFrameException;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -3,7 +3,7 @@ package io.corduroy.openwire.message;
 import io.corduroy.gateway.Zlib;
 import io.corduroy.openwire.wire.WireInput;
 import io.corduroy.openwire.wire.WireMessage;
-import io.corduroy.transport.MalformedFrameException;
+import io.corduroy.transport.codec.MalformedFrameException;
 import java.nio.ByteBuffer;
 
 /** Inflates the compressed body of each kind of message. */

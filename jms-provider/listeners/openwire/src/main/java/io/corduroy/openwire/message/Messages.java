@@ -15,7 +15,7 @@ import io.corduroy.protocol.message.ForeignHeader;
 import io.corduroy.protocol.message.MalformedMessageException;
 import io.corduroy.protocol.message.MessageFields;
 import io.corduroy.protocol.message.SenderProperties;
-import io.corduroy.transport.MalformedFrameException;
+import io.corduroy.transport.codec.MalformedFrameException;
 import jakarta.jms.JMSException;
 import jakarta.jms.MessageFormatException;
 import java.nio.ByteBuffer;

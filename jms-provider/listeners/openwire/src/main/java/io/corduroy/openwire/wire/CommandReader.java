@@ -7,7 +7,7 @@ import io.corduroy.openwire.wire.Id.ConsumerId;
 import io.corduroy.openwire.wire.Id.MessageId;
 import io.corduroy.openwire.wire.Id.ProducerId;
 import io.corduroy.openwire.wire.Id.TransactionId;
-import io.corduroy.transport.MalformedFrameException;
+import io.corduroy.transport.codec.MalformedFrameException;
 import java.nio.ByteBuffer;
 import java.util.Objects;
 

@@ -4,7 +4,7 @@ import io.corduroy.openwire.wire.Id.ConsumerId;
 import io.corduroy.openwire.wire.Id.MessageId;
 import io.corduroy.openwire.wire.Id.ProducerId;
 import io.corduroy.openwire.wire.Id.XaTransactionId;
-import io.corduroy.transport.FrameOutput;
+import io.corduroy.transport.codec.FrameOutput;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,6 @@
 package io.corduroy.openwire.wire;
 
-import io.corduroy.transport.FrameOutput;
+import io.corduroy.transport.codec.FrameOutput;
 import java.nio.ByteBuffer;
 
 /** Measures a dispatch as the client does, without its length prefix. */

@@ -1,7 +1,7 @@
 package io.corduroy.openwire.wire;
 
 import io.corduroy.protocol.message.TextEncoding;
-import io.corduroy.transport.MalformedFrameException;
+import io.corduroy.transport.codec.MalformedFrameException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 

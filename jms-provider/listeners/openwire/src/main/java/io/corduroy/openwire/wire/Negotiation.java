@@ -1,6 +1,6 @@
 package io.corduroy.openwire.wire;
 
-import io.corduroy.transport.MalformedFrameException;
+import io.corduroy.transport.codec.MalformedFrameException;
 import java.util.Objects;
 import javax.transaction.xa.XAException;
 

@@ -1,8 +1,8 @@
 package io.corduroy.openwire.wire;
 
-import io.corduroy.transport.FrameCodec;
-import io.corduroy.transport.FrameOutput;
-import io.corduroy.transport.MalformedFrameException;
+import io.corduroy.transport.codec.FrameCodec;
+import io.corduroy.transport.codec.FrameOutput;
+import io.corduroy.transport.codec.MalformedFrameException;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package io.corduroy.openwire.wire;
 
 import io.corduroy.protocol.message.TextEncoding;
-import io.corduroy.transport.FrameOutput;
-import io.corduroy.transport.MalformedFrameException;
+import io.corduroy.transport.codec.FrameOutput;
+import io.corduroy.transport.codec.MalformedFrameException;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -8,7 +8,7 @@ import io.corduroy.openwire.wire.Id.ProducerId;
 import io.corduroy.openwire.wire.Id.SessionId;
 import io.corduroy.openwire.wire.Id.TransactionId;
 import io.corduroy.openwire.wire.Id.XaTransactionId;
-import io.corduroy.transport.MalformedFrameException;
+import io.corduroy.transport.codec.MalformedFrameException;
 import java.nio.ByteBuffer;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package io.corduroy.openwire.wire;
 
-import io.corduroy.transport.FrameOutput;
+import io.corduroy.transport.codec.FrameOutput;
 import java.nio.ByteBuffer;
 
 /** A growing heap buffer, for the parts of a frame that are encoded ahead of it. */

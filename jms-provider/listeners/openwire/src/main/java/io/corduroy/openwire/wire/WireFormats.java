@@ -1,7 +1,7 @@
 package io.corduroy.openwire.wire;
 
-import io.corduroy.transport.FrameOutput;
-import io.corduroy.transport.MalformedFrameException;
+import io.corduroy.transport.codec.FrameOutput;
+import io.corduroy.transport.codec.MalformedFrameException;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.corduroy.openwire.wire;
 
-import io.corduroy.transport.MalformedFrameException;
+import io.corduroy.transport.codec.MalformedFrameException;
 import java.nio.ByteBuffer;
 
 /** Reads big-endian fields, and checks each length against the remaining bytes before it allocates. */

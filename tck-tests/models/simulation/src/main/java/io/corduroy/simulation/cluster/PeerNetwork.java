@@ -1,17 +1,17 @@
 package io.corduroy.simulation.cluster;
 
-import io.corduroy.replication.PeerMessage;
 import io.corduroy.replication.PeerMessage.AppendAnswer;
 import io.corduroy.replication.PeerMessage.AppendRequest;
+import io.corduroy.replication.PeerMessage;
 import io.corduroy.replication.wire.PeerCodec;
-import io.corduroy.replication.wire.PeerFrame;
 import io.corduroy.replication.wire.PeerFrame.Hello;
 import io.corduroy.replication.wire.PeerFrame.Said;
+import io.corduroy.replication.wire.PeerFrame;
 import io.corduroy.simulation.history.Totals;
 import io.corduroy.simulation.network.FrameBytes;
 import io.corduroy.simulation.world.Chance;
 import io.corduroy.simulation.world.World;
-import io.corduroy.transport.MalformedFrameException;
+import io.corduroy.transport.codec.MalformedFrameException;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,10 +1,10 @@
 package io.corduroy.simulation.cluster;
 
-import io.corduroy.broker.state.TransactionName;
+import io.corduroy.broker.state.transaction.TransactionName;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.log.LogConfig;
-import io.corduroy.metadata.ClusterImage;
 import io.corduroy.metadata.ClusterImage.Partition;
+import io.corduroy.metadata.ClusterImage;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.replication.ReplicaConfig;

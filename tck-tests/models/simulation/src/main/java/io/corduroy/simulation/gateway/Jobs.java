@@ -6,7 +6,7 @@ import io.corduroy.openwire.wire.Command;
 import io.corduroy.openwire.wire.Primitives;
 import io.corduroy.openwire.wire.WireMessage;
 import io.corduroy.simulation.world.World;
-import io.corduroy.transport.MalformedFrameException;
+import io.corduroy.transport.codec.MalformedFrameException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

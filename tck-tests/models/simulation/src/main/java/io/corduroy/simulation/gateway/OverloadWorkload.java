@@ -3,7 +3,7 @@ package io.corduroy.simulation.gateway;
 import io.corduroy.simulation.script.Stage;
 import io.corduroy.simulation.world.Chance;
 import io.corduroy.simulation.world.World;
-import io.corduroy.transport.BufferBudget;
+import io.corduroy.transport.budget.BufferBudget;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;

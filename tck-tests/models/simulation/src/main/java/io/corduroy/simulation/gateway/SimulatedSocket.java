@@ -2,12 +2,12 @@ package io.corduroy.simulation.gateway;
 
 import io.corduroy.simulation.world.Chance;
 import io.corduroy.simulation.world.World;
-import io.corduroy.transport.BufferBudget;
 import io.corduroy.transport.CloseReason;
-import io.corduroy.transport.DispatchRoom;
 import io.corduroy.transport.Link;
 import io.corduroy.transport.LinkHandler;
-import io.corduroy.transport.Loop;
+import io.corduroy.transport.budget.BufferBudget;
+import io.corduroy.transport.budget.DispatchRoom;
+import io.corduroy.transport.loop.Loop;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;

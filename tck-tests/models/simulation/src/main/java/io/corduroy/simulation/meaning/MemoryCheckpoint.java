@@ -1,10 +1,10 @@
 package io.corduroy.simulation.meaning;
 
 import io.corduroy.broker.lane.LaneMemory;
-import io.corduroy.broker.state.Liveness;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.StateReader;
 import io.corduroy.broker.state.StateSnapshot;
+import io.corduroy.broker.state.message.Liveness;
 import io.corduroy.log.CheckpointState;
 import io.corduroy.log.KeptEntry;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package io.corduroy.simulation.meaning;
 
 import io.corduroy.broker.lane.LaneMemory;
-import io.corduroy.broker.state.Liveness;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.StateSnapshot;
+import io.corduroy.broker.state.message.Liveness;
 import io.corduroy.simulation.history.Totals;
 import io.corduroy.simulation.world.Chance;
 import io.corduroy.simulation.world.World;

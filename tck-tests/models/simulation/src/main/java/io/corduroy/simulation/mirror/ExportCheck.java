@@ -1,8 +1,8 @@
 package io.corduroy.simulation.mirror;
 
-import io.corduroy.broker.state.LogAtRest;
-import io.corduroy.broker.state.PromotedCut;
-import io.corduroy.broker.state.StrandedMessages;
+import io.corduroy.broker.state.offline.LogAtRest;
+import io.corduroy.broker.state.offline.PromotedCut;
+import io.corduroy.broker.state.offline.StrandedMessages;
 import io.corduroy.log.sim.SimulatedDisk;
 import io.corduroy.log.storage.LogFile;
 import io.corduroy.simulation.history.TestMessage;

@@ -2,7 +2,7 @@ package io.corduroy.simulation.mirror;
 
 import io.corduroy.broker.BrokerConfig;
 import io.corduroy.broker.PartitionEngine;
-import io.corduroy.broker.state.LogAtRest;
+import io.corduroy.broker.state.offline.LogAtRest;
 import io.corduroy.broker.storage.RestoredLog;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.log.OpenedLog;

@@ -1,6 +1,6 @@
 package io.corduroy.simulation.network;
 
-import io.corduroy.transport.FrameOutput;
+import io.corduroy.transport.codec.FrameOutput;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 

@@ -1,9 +1,9 @@
 package io.corduroy.simulation.node;
 
 import io.corduroy.broker.PartitionEngine;
-import io.corduroy.broker.state.Client;
 import io.corduroy.broker.state.PartitionState;
-import io.corduroy.broker.state.Producer;
+import io.corduroy.broker.state.client.Client;
+import io.corduroy.broker.state.client.Producer;
 import io.corduroy.log.Admission;
 import io.corduroy.log.PartitionLog;
 import io.corduroy.protocol.ClientInstanceId;

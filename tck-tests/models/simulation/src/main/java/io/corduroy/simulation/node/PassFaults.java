@@ -1,7 +1,7 @@
 package io.corduroy.simulation.node;
 
-import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
+import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.simulation.history.Totals;
 import io.corduroy.simulation.world.World;
 import java.util.HashMap;

@@ -4,7 +4,7 @@ import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.record.KafkaBatchExpansion;
 import io.corduroy.broker.record.KafkaBatchRecord;
 import io.corduroy.broker.record.MessageRecord;
-import io.corduroy.broker.state.Destination;
+import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.log.PartitionLog;
 import io.corduroy.log.RecordBatch;
 import io.corduroy.protocol.LaneRange;

@@ -21,7 +21,7 @@ import io.corduroy.server.partition.PartitionRunner;
 import io.corduroy.simulation.history.Totals;
 import io.corduroy.simulation.script.Stage;
 import io.corduroy.simulation.world.World;
-import io.corduroy.transport.Loop;
+import io.corduroy.transport.loop.Loop;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.Objects;

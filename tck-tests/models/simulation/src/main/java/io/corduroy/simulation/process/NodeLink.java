@@ -6,11 +6,11 @@ import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.server.link.FrontDoor;
 import io.corduroy.simulation.network.LinkEnd;
 import io.corduroy.simulation.network.SimulatedLink;
-import io.corduroy.transport.CloseReason;
 import io.corduroy.transport.CloseReason.Kind;
+import io.corduroy.transport.CloseReason;
 import io.corduroy.transport.Link;
 import io.corduroy.transport.LinkHandler;
-import io.corduroy.transport.Loop;
+import io.corduroy.transport.loop.Loop;
 
 /** A node's end of an application's link, which adapts the simulated network to the real server. */
 final class NodeLink implements Link<Frame>, LinkEnd {

@@ -1,8 +1,8 @@
 package io.corduroy.simulation.process;
 
 import io.corduroy.simulation.world.ScheduledEvent;
-import io.corduroy.transport.Cancellable;
-import io.corduroy.transport.Loop;
+import io.corduroy.transport.loop.Cancellable;
+import io.corduroy.transport.loop.Loop;
 import java.util.ArrayDeque;
 import java.util.Queue;
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.corduroy.broker.BrokerConfig;
 import io.corduroy.broker.record.RecordWriter;
 import io.corduroy.broker.state.PartitionState;
-import io.corduroy.broker.state.Subscription;
+import io.corduroy.broker.state.destination.Subscription;
 import io.corduroy.log.LogConfig;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.LaneRange;

@@ -2,7 +2,7 @@ package io.corduroy.simulation.meaning;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.corduroy.broker.state.Destination;
+import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.broker.tuning.Tuning;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.LaneRange;

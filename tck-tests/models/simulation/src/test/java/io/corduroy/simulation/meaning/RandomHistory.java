@@ -2,8 +2,8 @@ package io.corduroy.simulation.meaning;
 
 import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.broker.record.Feature;
-import io.corduroy.broker.state.Destination;
-import io.corduroy.broker.state.Subscription;
+import io.corduroy.broker.state.destination.Destination;
+import io.corduroy.broker.state.destination.Subscription;
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.SubscriptionSpec;

@@ -1,11 +1,11 @@
 package io.corduroy.simulation.meaning;
 
+import io.corduroy.broker.collection.NumberMap;
 import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.broker.record.Feature;
 import io.corduroy.broker.record.RecordWriter;
-import io.corduroy.broker.state.Destination;
-import io.corduroy.broker.state.NumberMap;
 import io.corduroy.broker.state.PartitionState;
+import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.simulation.world.Chance;
 import io.corduroy.simulation.world.Sizes;
 import java.nio.ByteBuffer;

@@ -1,10 +1,10 @@
 package io.corduroy.simulation.meaning;
 
 import io.corduroy.broker.record.Feature;
-import io.corduroy.broker.state.Client;
-import io.corduroy.broker.state.Destination;
-import io.corduroy.broker.state.Producer;
-import io.corduroy.broker.state.Transaction;
+import io.corduroy.broker.state.client.Client;
+import io.corduroy.broker.state.client.Producer;
+import io.corduroy.broker.state.destination.Destination;
+import io.corduroy.broker.state.transaction.Transaction;
 import io.corduroy.protocol.BranchId;
 import io.corduroy.protocol.BranchState;
 import io.corduroy.protocol.ClientInstanceId;

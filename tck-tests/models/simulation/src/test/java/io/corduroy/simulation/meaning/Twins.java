@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.broker.lane.LaneMemory;
 import io.corduroy.broker.record.Varints;
-import io.corduroy.broker.state.Liveness;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.StateSnapshot;
+import io.corduroy.broker.state.message.Liveness;
 import io.corduroy.broker.tuning.Tuning;
 import io.corduroy.log.BadBatch;
 import io.corduroy.log.RecordBatch;

@@ -3,14 +3,14 @@ package io.corduroy.simulation.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.broker.BrokerConfig;
-import io.corduroy.broker.state.TransactionName;
+import io.corduroy.broker.state.transaction.TransactionName;
 import io.corduroy.log.LogConfig;
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.SubscriptionSpec;
-import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer.Mode;
+import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.message.MessageEncoder;
 import io.corduroy.protocol.message.MessageFields;

@@ -5,7 +5,7 @@ import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.routing.TopicPattern;
-import io.corduroy.transport.Log;
+import io.corduroy.transport.loop.Log;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;

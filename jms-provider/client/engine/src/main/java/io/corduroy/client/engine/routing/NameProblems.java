@@ -2,7 +2,7 @@ package io.corduroy.client.engine.routing;
 
 import io.corduroy.client.engine.Completion;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.transport.Log;
+import io.corduroy.transport.loop.Log;
 
 /** Errors and warnings about destination names. */
 final class NameProblems {

@@ -5,7 +5,7 @@ import io.corduroy.client.engine.EngineCalls;
 import io.corduroy.client.engine.Nothing;
 import io.corduroy.protocol.BranchId;
 import io.corduroy.protocol.LaneRange;
-import io.corduroy.transport.Log;
+import io.corduroy.transport.loop.Log;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;

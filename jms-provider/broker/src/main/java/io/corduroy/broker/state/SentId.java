@@ -1,4 +1,0 @@
-package io.corduroy.broker.state;
-
-/** A duplicate ID, and the ID of the destination that its message was sent to. */
-public record SentId(int destination, DuplicateId id) {}

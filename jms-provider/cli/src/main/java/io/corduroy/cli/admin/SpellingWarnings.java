@@ -1,0 +1,53 @@
+package io.corduroy.cli.admin;
+
+import io.corduroy.cli.command.DestinationArgument;
+import io.corduroy.cli.message.StreamRead;
+import io.corduroy.protocol.DestinationSpelling;
+import io.corduroy.server.text.Printable;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParseResult;
+import picocli.CommandLine;
+
+/** Warns about arguments that name a destination other than the one that was probably meant. */
+public final class SpellingWarnings {
+
+    private SpellingWarnings() {}
+
+    /** Checks the innermost command. */
+    public static void check(ParseResult root) {
+        ParseResult parsed = root;
+        while (parsed.hasSubcommand()) {
+            parsed = parsed.subcommand();
+        }
+        CommandLine command = parsed.commandSpec().commandLine();
+        for (ArgSpec argument : parsed.matchedArgs()) {
+            for (String text : argument.originalStringValues()) {
+                warningOf(command.getCommand(), argument, text).ifPresent(warning -> print(command, warning));
+            }
+        }
+    }
+
+    public static void print(CommandLine command, String warning) {
+        command.getErr().println("warning: " + Printable.line(warning));
+        command.getErr().flush();
+    }
+
+    private static Optional<String> warningOf(Object command, ArgSpec argument, String text) {
+        String key = argument instanceof OptionSpec option
+                ? option.longestName().replaceFirst("^-+", "")
+                : argument.paramLabel().toLowerCase(Locale.ROOT);
+        if (command instanceof AdminCall call) {
+            return DestinationSpelling.ofArgument(call.verb, key, text);
+        }
+        if (Stream.of(argument.auxiliaryTypes()).anyMatch(DestinationArgument.class::equals)) {
+            return DestinationSpelling.ofDestination(key, text);
+        }
+        return command instanceof StreamRead && argument.isPositional()
+                ? DestinationSpelling.ofName(key, text)
+                : Optional.empty();
+    }
+}

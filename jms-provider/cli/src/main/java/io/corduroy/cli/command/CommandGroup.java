@@ -1,0 +1,12 @@
+package io.corduroy.cli.command;
+
+import picocli.CommandLine.ParameterException;
+
+/** A command that only has subcommands, such as {@code corduroy queue}. Running it is a usage error that lists them. */
+public class CommandGroup extends Subcommand implements Runnable {
+    @Override
+    public final void run() {
+        String known = String.join(", ", spec.subcommands().keySet());
+        throw new ParameterException(spec.commandLine(), "a command is missing: " + known);
+    }
+}

@@ -1,0 +1,13 @@
+package io.corduroy.cli.definitions;
+
+import io.corduroy.cli.command.CommandGroup;
+import picocli.CommandLine.Command;
+
+/** {@code corduroy definitions}. */
+@Command(
+        name = "definitions",
+        description = "Export and import destinations, subscriptions and access rules as one file.",
+        subcommands = {DefinitionsExport.class, DefinitionsImport.class},
+        mixinStandardHelpOptions = true,
+        synopsisSubcommandLabel = "COMMAND")
+public final class DefinitionsCommand extends CommandGroup {}

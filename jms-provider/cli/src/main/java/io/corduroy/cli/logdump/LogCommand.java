@@ -1,0 +1,254 @@
+package io.corduroy.cli.logdump;
+
+import io.corduroy.broker.state.StateMismatch;
+import io.corduroy.broker.storage.CheckpointCheck;
+import io.corduroy.cli.command.CommandFailure;
+import io.corduroy.cli.command.CommandGroup;
+import io.corduroy.cli.command.ExitCode;
+import io.corduroy.cli.output.Json;
+import io.corduroy.cli.output.OutputOption;
+import io.corduroy.cli.output.Progress;
+import io.corduroy.log.LogInspector;
+import io.corduroy.log.storage.FileStorage;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Help.Visibility;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code corduroy log}: inspects a data directory offline and read-only. */
+@Command(
+        name = "log",
+        description = "Inspect a data directory offline, read-only.",
+        mixinStandardHelpOptions = true,
+        synopsisSubcommandLabel = "COMMAND",
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  corduroy log verify /var/lib/corduroy",
+            "  corduroy log stats /var/lib/corduroy --output json",
+            "  corduroy log dump /var/lib/corduroy --from 8388608 --limit 100"
+        })
+public final class LogCommand extends CommandGroup {
+    private static final Pattern PARTITION = Pattern.compile("partition-([1-9][0-9]{0,8})");
+
+    @Command(
+            name = "dump",
+            description = "Print the position, type and size of every record.",
+            mixinStandardHelpOptions = true)
+    int dump(
+            @Parameters(paramLabel = "DIR", description = "Data directory or partition directory.") Path directory,
+            @Option(
+                            names = "--from",
+                            paramLabel = "POSITION",
+                            defaultValue = "0",
+                            description = "Log position to start from.")
+                    long from,
+            @Option(
+                            names = "--limit",
+                            paramLabel = "N",
+                            description = "Maximum number of records of each log.",
+                            defaultValue = "" + Long.MAX_VALUE,
+                            showDefaultValue = Visibility.NEVER)
+                    long limit,
+            @Mixin OutputOption output)
+            throws IOException {
+        PrintWriter out = spec.commandLine().getOut();
+        RecordPrinter printer = new RecordPrinter();
+        boolean damaged = false;
+        for (Map.Entry<String, Path> log : logs(directory).entrySet()) {
+            long[] left = {limit};
+            List<LogInspector.Problem> problems = inspector(log.getValue())
+                    .dump(
+                            from,
+                            (file, batch) -> {
+                                for (int i = 0; i < batch.recordCount() && left[0] > 0; i++, left[0]--) {
+                                    Map<String, String> row = new LinkedHashMap<>(Map.of("log", log.getKey()));
+                                    row.putAll(printer.row(batch, i));
+                                    out.println(output.isJson() ? Json.object(row) : line(row));
+                                }
+                                return left[0] > 0;
+                            },
+                            LogInspector.Progress.NONE);
+            damaged |= report(log.getKey(), problems);
+        }
+        out.flush();
+        return damaged ? ExitCode.DAMAGED : ExitCode.OK;
+    }
+
+    @Command(
+            name = "verify",
+            description =
+                    "Verify all logs and the state in their checkpoints; exits with status 6 if durable data is corrupted.",
+            mixinStandardHelpOptions = true)
+    int verify(
+            @Parameters(paramLabel = "DIR", description = "Data directory or partition directory.") Path directory,
+            @Mixin OutputOption output)
+            throws IOException {
+        List<Map<String, String>> rows = new ArrayList<>();
+        boolean damaged = false;
+        for (Map.Entry<String, Path> log : logs(directory).entrySet()) {
+            List<LogInspector.Problem> problems = inspector(log.getValue()).verify(progress());
+            for (LogInspector.Problem each : problems) {
+                rows.add(row(
+                        log.getKey(),
+                        each.severity(),
+                        each.file(),
+                        String.valueOf(each.position()),
+                        each.found(),
+                        each.expected()));
+            }
+            if (isDamage(problems)) {
+                damaged = true;
+                continue;
+            }
+            for (StateMismatch each : mismatchesIn(log.getValue())) {
+                rows.add(row(log.getKey(), each.kind(), "", "", each.found(), each.expected()));
+                damaged |= each.kind() != StateMismatch.Kind.MISREAD;
+            }
+        }
+        if (rows.isEmpty() && !output.isJson()) {
+            spec.commandLine().getOut().println("sound");
+        } else {
+            output.print(List.of("log", "severity", "file", "position", "found", "expected"), rows, spec);
+        }
+        spec.commandLine().getOut().flush();
+        return damaged ? ExitCode.DAMAGED : ExitCode.OK;
+    }
+
+    private static Map<String, String> row(
+            String log, Enum<?> severity, String file, String position, String found, String expected) {
+        Map<String, String> row = new LinkedHashMap<>();
+        row.put("log", log);
+        row.put("severity", severity.name().toLowerCase(Locale.ROOT).replace('_', '-'));
+        row.put("file", file);
+        row.put("position", position);
+        row.put("found", found);
+        row.put("expected", expected);
+        return row;
+    }
+
+    /** Checks the state in a log partition's checkpoint. Partition 0 has another kind of state, and a server changes its files. */
+    private List<StateMismatch> mismatchesIn(Path log) throws IOException {
+        Matcher name = PARTITION.matcher(String.valueOf(log.toRealPath().getFileName()));
+        List<StateMismatch> found = new ArrayList<>();
+        if (name.matches() && !isInUse(log)) {
+            try {
+                CheckpointCheck.run(Integer.parseInt(name.group(1)), FileStorage.readOnly(log), found::add);
+            } catch (IOException e) {
+                warn(log + ": its state was not checked: " + e.getMessage());
+            }
+        }
+        return found;
+    }
+
+    @Command(
+            name = "stats",
+            description = "Count files, batches, records and bytes of each log.",
+            mixinStandardHelpOptions = true)
+    int stats(
+            @Parameters(paramLabel = "DIR", description = "Data directory or partition directory.") Path directory,
+            @Mixin OutputOption output)
+            throws IOException {
+        List<Map<String, String>> rows = new ArrayList<>();
+        boolean damaged = false;
+        for (Map.Entry<String, Path> log : logs(directory).entrySet()) {
+            LogInspector.Statistics statistics = inspector(log.getValue()).statistics(progress());
+            rows.add(row(log.getKey(), statistics));
+            damaged |= report(log.getKey(), statistics.problems());
+        }
+        output.print(List.of(), rows, spec);
+        return damaged ? ExitCode.DAMAGED : ExitCode.OK;
+    }
+
+    private static Map<String, String> row(String name, LogInspector.Statistics statistics) {
+        Map<String, String> row = new LinkedHashMap<>();
+        row.put("log", name);
+        row.put("segments", String.valueOf(statistics.segmentFiles()));
+        row.put("segment-bytes", String.valueOf(statistics.segmentFileBytes()));
+        row.put("spares", String.valueOf(statistics.spareFiles()));
+        row.put("checkpoints", String.valueOf(statistics.checkpointFiles()));
+        row.put("batches", String.valueOf(statistics.batches()));
+        row.put("records", String.valueOf(statistics.records()));
+        // Only the state machine knows which records are live, so this count needs a checkpoint.
+        row.put(
+                "live-at-checkpoint",
+                statistics.checkpointFiles() == 0 ? "" : String.valueOf(statistics.liveRecords()));
+        row.put("first", String.valueOf(statistics.firstPosition()));
+        row.put("end", String.valueOf(statistics.endPosition()));
+        row.put("epoch", String.valueOf(statistics.lastEpoch()));
+        row.put("records-per-batch", String.format(Locale.ROOT, "%.1f", statistics.recordsPerBatch()));
+        row.put("log-bytes-per-record", String.format(Locale.ROOT, "%.1f", statistics.overheadBytesPerRecord()));
+        return row;
+    }
+
+    /** A data directory's partitions by name, or the one log that the directory is. */
+    private static Map<String, Path> logs(Path directory) throws IOException {
+        if (!Files.isDirectory(directory)) {
+            throw new CommandFailure(ExitCode.NOT_FOUND, directory + ": no such directory");
+        }
+        Map<String, Path> logs = new TreeMap<>();
+        try (Stream<Path> entries = Files.list(directory)) {
+            entries.filter(entry -> String.valueOf(entry.getFileName()).startsWith("partition-"))
+                    .forEach(entry -> logs.put(String.valueOf(entry.getFileName()), entry));
+        }
+        if (logs.isEmpty()) {
+            if (FileStorage.readOnly(directory).list().isEmpty()) {
+                throw new CommandFailure(ExitCode.NOT_FOUND, directory + " contains no log");
+            }
+            logs.put(String.valueOf(directory.getFileName()), directory);
+        }
+        return logs;
+    }
+
+    private LogInspector inspector(Path log) throws IOException {
+        if (isInUse(log)) {
+            warn("a server is using " + log.toAbsolutePath().getParent()
+                    + ": writes in progress may be reported as a torn tail, and the state is not checked");
+        }
+        return new LogInspector(FileStorage.readOnly(log));
+    }
+
+    private static boolean isInUse(Path log) throws IOException {
+        Path node = log.toAbsolutePath().getParent();
+        return node != null && FileStorage.isLocked(node);
+    }
+
+    private void warn(String text) {
+        spec.commandLine().getErr().println(text);
+        spec.commandLine().getErr().flush();
+    }
+
+    private LogInspector.Progress progress() {
+        Progress progress = new Progress(spec.commandLine().getErr(), "read", "bytes");
+        return (doneBytes, totalBytes) -> progress.add(doneBytes - progress.done());
+    }
+
+    private boolean report(String log, List<LogInspector.Problem> problems) {
+        problems.forEach(problem -> warn(log + ": " + problem));
+        return isDamage(problems);
+    }
+
+    private static boolean isDamage(List<LogInspector.Problem> problems) {
+        return problems.stream().anyMatch(problem -> problem.severity() == LogInspector.Severity.DAMAGE);
+    }
+
+    private static String line(Map<String, String> row) {
+        return row.entrySet().stream()
+                .map(cell -> cell.getKey() + "=" + cell.getValue())
+                .collect(Collectors.joining(" "));
+    }
+}

@@ -1,0 +1,89 @@
+package io.corduroy.cli.server;
+
+import io.corduroy.cli.command.CommandGroup;
+import io.corduroy.cli.command.ConfigSources;
+import io.corduroy.cli.command.Subcommand;
+import io.corduroy.server.config.NodeConfig;
+import io.corduroy.server.port.Exposure;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code corduroy server}. */
+@Command(
+        name = "server",
+        description = "Run a server, or print its configuration.",
+        subcommands = {
+            ServerCommand.Config.class,
+            ServerStart.class,
+            ServerArchive.class,
+            ServerMarkRestored.class,
+            ServerSplit.class
+        },
+        mixinStandardHelpOptions = true,
+        synopsisSubcommandLabel = "COMMAND")
+public final class ServerCommand extends CommandGroup {
+
+    /** The configuration options of {@code server start} and {@code server config}. */
+    public static final class ConfigOptions {
+
+        @Option(
+                names = "--config",
+                paramLabel = "FILE",
+                description = "Configuration file, or - for standard input; \"corduroy server config\" prints one.")
+        private Optional<Path> file = Optional.empty();
+
+        @Option(names = "--data", paramLabel = "DIR", description = "Data directory, created if missing (node.data).")
+        private Optional<String> data = Optional.empty();
+
+        @Option(
+                names = "--listen",
+                paramLabel = "HOST:PORT",
+                description = "Bind address for clients (listen.address); port 0 picks a free port.")
+        private Optional<String> listen = Optional.empty();
+
+        @Option(
+                names = "--set",
+                paramLabel = "KEY=VALUE",
+                description = "Override a setting, such as log.durability=os; repeatable.")
+        private List<String> assignments = List.of();
+
+        public ConfigSources sources() {
+            return new ConfigSources(file, data, listen, assignments);
+        }
+    }
+
+    /** {@code corduroy server config}. */
+    @Command(
+            name = "config",
+            description = {
+                "Print the configuration as a commented YAML file.",
+                "Shows the values that \"server start\" would use with the same options and environment. Secrets are masked.",
+                "Exits with status 2 if the settings have a mistake, or would leave a port open without saying so."
+            },
+            mixinStandardHelpOptions = true,
+            footerHeading = "%nExamples:%n",
+            footer = {
+                "  corduroy server config > corduroy.yaml",
+                "  corduroy server config --config corduroy.yaml --set log.durability=os"
+            })
+    static final class Config extends Subcommand implements Runnable {
+
+        @Mixin
+        private final ConfigOptions options = new ConfigOptions();
+
+        @Option(names = "--show-secrets", description = "Print passwords and secrets instead of masking them.")
+        private boolean showSecrets;
+
+        @Override
+        public void run() {
+            NodeConfig config = options.sources().read();
+            spec.commandLine().getOut().print(showSecrets ? config.toYaml() : config.toMaskedYaml());
+            spec.commandLine().getOut().flush();
+            Exposure.check(config);
+        }
+    }
+}
