@@ -10,6 +10,11 @@ module io.corduroy.transport {
     requires static org.jspecify;
 
     exports io.corduroy.transport;
-    exports io.corduroy.transport.web;
+    exports io.corduroy.transport.budget;
     exports io.corduroy.transport.channel;
+    exports io.corduroy.transport.codec;
+    exports io.corduroy.transport.loop;
+    exports io.corduroy.transport.secret;
+    exports io.corduroy.transport.tls;
+    exports io.corduroy.transport.web;
 }

@@ -90,7 +90,7 @@ public final class CheckpointTask {
     public Result run() {
         try {
             for (SegmentFile file : fsyncFirst) { // after a power loss the state must not be ahead of the log
-                file.open().force();
+                file.open().fsync();
             }
         } catch (IOException e) {
             return new Result(header, Optional.of(e), true, List.of());
@@ -136,14 +136,14 @@ public final class CheckpointTask {
                 KeptEntries older = new KeptEntries(storage)) {
             CheckpointWriter writer = new CheckpointWriter(file, header.generation(), older, tuning);
             writer.write(header, state);
-            file.force();
+            file.fsync();
             ownBytes = file.size() - writer.copiedBytes();
         } catch (IOException e) {
             MaintenanceTask.deletePartial(storage, temporary, e);
             throw e;
         }
         storage.rename(temporary, name);
-        storage.forceDirectory();
+        storage.fsyncDirectory();
         return ownBytes;
     }
 

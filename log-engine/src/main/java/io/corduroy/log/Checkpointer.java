@@ -15,7 +15,7 @@ final class Checkpointer {
     private final LogConfig config;
     private final SegmentTable segments;
     private final FlushQueue flushes;
-    private final Checkpoints checkpoints;
+    private final CheckpointTracker checkpoints;
     private final CopyRegistry copies;
     private final KeptEntries kept;
     private boolean checkpointing;
@@ -29,7 +29,7 @@ final class Checkpointer {
             LogConfig config,
             SegmentTable segments,
             FlushQueue flushes,
-            Checkpoints checkpoints,
+            CheckpointTracker checkpoints,
             CopyRegistry copies,
             KeptEntries kept) {
         this.storage = storage;

@@ -20,7 +20,8 @@ final class CopyRegistry {
 
     /** Takes a copy up to a position. Returns null if too many are held. */
     @Nullable
-    LogCopy take(SegmentTable segments, Checkpoints checkpoints, long appliedPosition, UnwrittenBatches unwritten) {
+    LogCopy take(
+            SegmentTable segments, CheckpointTracker checkpoints, long appliedPosition, UnwrittenBatches unwritten) {
         if (held.size() == maxCopies) {
             return null;
         }

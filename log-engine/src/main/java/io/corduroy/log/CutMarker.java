@@ -42,7 +42,7 @@ public final class CutMarker {
             names.add(name);
             try {
                 storage.create(name).close();
-                storage.forceDirectory();
+                storage.fsyncDirectory();
             } catch (DiskFullException e) { // the log must open, or no space can be freed
                 LOG.warn("disk full, the truncation is recorded in memory only: directory={}", storage.location(), e);
             }
@@ -64,7 +64,7 @@ public final class CutMarker {
             for (String name : names) {
                 storage.delete(name);
             }
-            storage.forceDirectory();
+            storage.fsyncDirectory();
         } catch (IOException e) {
             LOG.warn("cannot delete the truncation marker: directory={} files={}", storage.location(), names, e);
         }

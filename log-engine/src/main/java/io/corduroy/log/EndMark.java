@@ -44,7 +44,7 @@ final class EndMark {
     static void recordUse(Storage storage) throws IOException {
         try {
             storage.create(IN_USE).close();
-            storage.forceDirectory();
+            storage.fsyncDirectory();
         } catch (DiskFullException e) { // the log must open, or no space can be freed
             LOG.debug("disk full, {} is created at the next start: directory={}", IN_USE, storage.location(), e);
         }

@@ -81,7 +81,7 @@ final class FlushQueue {
         // The batch's fsynced position must hold locally before it is written, or a power loss would look like
         // corruption.
         boolean isFsyncFirst =
-                !waiting.isEmpty() && waiting.getFirst().batch.forcedPosition() > fsyncedPosition && !dirty.isEmpty();
+                !waiting.isEmpty() && waiting.getFirst().batch.fsyncedPosition() > fsyncedPosition && !dirty.isEmpty();
         boolean fsync = fsyncAnyway || isFsyncFirst;
         while (!isFsyncFirst
                 && !waiting.isEmpty()
@@ -90,7 +90,7 @@ final class FlushQueue {
             inFlight.add(entry);
             lengthBytes += entry.batch.lengthBytes();
             recordCount += entry.batch.recordCount();
-            fsync |= entry.batch.forced();
+            fsync |= entry.batch.fsynced();
         }
         if (inFlight.isEmpty() && first == null && !(fsync && !dirty.isEmpty())) {
             return null;
@@ -114,7 +114,7 @@ final class FlushQueue {
      * torn write would look like corruption.
      */
     private boolean mayJoin(RecordBatch batch, int bytesLeft) {
-        return batch.lengthBytes() <= bytesLeft && batch.forcedPosition() <= fsyncedPosition;
+        return batch.lengthBytes() <= bytesLeft && batch.fsyncedPosition() <= fsyncedPosition;
     }
 
     private static List<SegmentFile> files(List<Segment> segments) {
@@ -165,7 +165,7 @@ final class FlushQueue {
         }
         inFlight.clear();
         writtenPosition = erasure == null ? result.endPosition() : Math.min(result.endPosition(), erasure.position);
-        if (result.forced()) {
+        if (result.fsynced()) {
             fsyncedPosition = writtenPosition;
             dirty.forEach(segment -> segment.dirty = false);
             dirty.clear();

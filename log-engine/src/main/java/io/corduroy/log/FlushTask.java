@@ -51,9 +51,9 @@ public final class FlushTask {
      * A completed flush.
      *
      * @param endPosition position after the task's last batch
-     * @param forced whether everything below that position is fsynced
+     * @param fsynced whether everything below that position is fsynced
      */
-    public record Result(long endPosition, boolean forced) {}
+    public record Result(long endPosition, boolean fsynced) {}
 
     FlushTask(
             SegmentWriter writer,
@@ -95,7 +95,7 @@ public final class FlushTask {
     }
 
     /** Whether the task fsyncs. */
-    public boolean forces() {
+    public boolean fsyncs() {
         return !fsyncs.isEmpty();
     }
 
@@ -114,11 +114,11 @@ public final class FlushTask {
             truncation.run();
         }
         for (Part part : parts) {
-            writer.write(part, forces());
+            writer.write(part, fsyncs());
         }
         for (SegmentFile file : fsyncs) { // in order of position, so that a crash in between leaves no gap
-            file.open().force();
+            file.open().fsync();
         }
-        return new Result(endPosition, forces());
+        return new Result(endPosition, fsyncs());
     }
 }

@@ -40,7 +40,7 @@ final class IncrementalFsync {
         unsyncedBytes += bytes;
         if (unsyncedBytes >= (isUrgent.getAsBoolean() ? stepBytes : SMALL_STEP_BYTES)) {
             unsyncedBytes = 0;
-            file.force();
+            file.fsync();
         }
     }
 }

@@ -12,7 +12,7 @@ final class LiveRecords {
     private long appliedEpoch;
     private boolean evictsUnapplied;
 
-    LiveRecords(Recovery.Recovered recovered, LogTail tail, FlushQueue flushes, BatchCache cache) {
+    LiveRecords(LogRecovery.Recovered recovered, LogTail tail, FlushQueue flushes, BatchCache cache) {
         this.tail = tail;
         this.flushes = flushes;
         this.cache = cache;

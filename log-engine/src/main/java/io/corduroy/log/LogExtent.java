@@ -18,7 +18,7 @@ public record LogExtent(String file, long startPosition, long endPosition) {
     }
 
     /** The checkpoints in use, and the segments up to a position. */
-    static List<LogExtent> of(Checkpoints checkpoints, SegmentTable segments, long end) {
+    static List<LogExtent> of(CheckpointTracker checkpoints, SegmentTable segments, long end) {
         List<LogExtent> extents = new ArrayList<>();
         for (long generation : checkpoints.inUse()) {
             extents.add(new LogExtent(FileNames.checkpoint(generation), 0, Long.MAX_VALUE));

@@ -234,7 +234,7 @@ public final class LogInspector {
             while (!stopped && position < nextBase) {
                 try {
                     RecordBatch batch = scanner.batchAt(position, 0);
-                    highestFsynced = Math.max(highestFsynced, batch.forcedPosition());
+                    highestFsynced = Math.max(highestFsynced, batch.fsyncedPosition());
                     position = batch.endPosition();
                     if (batch.position() >= fromPosition) {
                         stopped = !visitor.visit(name, batch);

@@ -131,7 +131,7 @@ public final class LogRepair {
                 return false;
             }
             file.write(offset, List.of(batch.bytes()));
-            file.force();
+            file.fsync();
             return true;
         }
     }

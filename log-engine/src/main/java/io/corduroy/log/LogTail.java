@@ -26,7 +26,7 @@ final class LogTail {
     private long keptFrom = Long.MAX_VALUE;
     private long keptForMirror = Long.MAX_VALUE;
 
-    LogTail(Recovery.Recovered recovered, Storage storage, LogConfig config, FlushQueue flushes, BatchCache cache) {
+    LogTail(LogRecovery.Recovered recovered, Storage storage, LogConfig config, FlushQueue flushes, BatchCache cache) {
         this.storage = storage;
         this.draft = new BatchBuffer(config.tuning());
         this.config = config;

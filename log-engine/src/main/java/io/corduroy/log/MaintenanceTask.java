@@ -135,7 +135,7 @@ public final class MaintenanceTask {
             result.removed.add(dead.segment);
         }
         if (!condemned.isEmpty()) {
-            storage.forceDirectory();
+            storage.fsyncDirectory();
         }
         result.spares.addAll(recycled); // usable only now: a crash must not restore the old name after reuse
     }
@@ -166,14 +166,14 @@ public final class MaintenanceTask {
                 steps.onWritten(lengthBytes);
                 zeroedBytes.addAndGet(lengthBytes);
             }
-            file.force();
+            file.fsync();
         } catch (IOException e) {
             deletePartial(storage, temporary, e);
             throw e;
         }
         if (preallocate) {
             storage.rename(temporary, spare.name);
-            storage.forceDirectory();
+            storage.fsyncDirectory();
         } else {
             storage.delete(temporary); // only a probe for free space
         }

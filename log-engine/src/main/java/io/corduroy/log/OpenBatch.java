@@ -49,7 +49,7 @@ final class OpenBatch {
         head.get(head.position(), bytes, at, head.remaining());
         body.get(body.position(), bytes, at + head.remaining(), body.remaining());
         lengthBytes = at + recordBytes;
-        fsynced |= durability == Durability.FORCED;
+        fsynced |= durability == Durability.FSYNCED;
         return recordCount++;
     }
 

@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
  * completes through an {@code on…} method. Only the thread that owns the partition may call this class.
  *
  * <p>{@link #append} adds a record to the open batch. {@link #takeFlush} seals that batch for writing while the next
- * one fills. {@link #onFlushed} advances {@link #writtenPosition()} and {@link #forcedPosition()}; a record is durable
+ * one fills. {@link #onFlushed} advances {@link #writtenPosition()} and {@link #fsyncedPosition()}; a record is durable
  * once its batch is below the latter. The owner applies the batch, calls {@link #onApplied}, and counts the records it
  * still needs with {@link #addLive} and {@link #removeLive}. A segment without live records is deleted once checkpoints
  * cover it.
@@ -34,7 +34,7 @@ public final class PartitionLog {
     private final FlushQueue flushes;
     private final BatchCache cache;
     private final BatchCache decoded;
-    private final Checkpoints checkpoints;
+    private final CheckpointTracker checkpoints;
     private final SegmentReads reads;
     private final Checkpointer checkpointer;
     private final SegmentMaintenance maintenance;
@@ -48,7 +48,7 @@ public final class PartitionLog {
     private final long openedEnd;
     private boolean replicated;
 
-    PartitionLog(Recovery.Recovered recovered, Storage storage, LogConfig config) {
+    PartitionLog(LogRecovery.Recovered recovered, Storage storage, LogConfig config) {
         this.storage = storage;
         this.config = config;
         kept = new KeptEntries(storage);
@@ -79,7 +79,7 @@ public final class PartitionLog {
      * @throws CorruptLogException if fsynced data is damaged or missing
      */
     public static OpenedLog open(Storage storage, LogConfig config) throws IOException {
-        return new Recovery(storage, config, false).run();
+        return new LogRecovery(storage, config, false).run();
     }
 
     /**
@@ -87,7 +87,7 @@ public final class PartitionLog {
      * instead of being truncated as a torn write: the replica may have acknowledged them, and can fetch them again.
      */
     public static OpenedLog openReplica(Storage storage, LogConfig config) throws IOException {
-        return new Recovery(storage, config, true).run();
+        return new LogRecovery(storage, config, true).run();
     }
 
     /**
@@ -252,7 +252,7 @@ public final class PartitionLog {
      * Records that all other replicas have fsynced up to a position. Each batch carries the fsynced position at the
      * time it was sealed, to detect corruption, and that value must hold on every replica.
      */
-    public void onForcedElsewhere(long position) {
+    public void onFsyncedElsewhere(long position) {
         tail.onFsyncedElsewhere(position);
     }
 
@@ -282,7 +282,7 @@ public final class PartitionLog {
     }
 
     /** Position below which everything is fsynced. */
-    public long forcedPosition() {
+    public long fsyncedPosition() {
         return flushes.fsyncedPosition();
     }
 
@@ -305,7 +305,7 @@ public final class PartitionLog {
     }
 
     /** Like {@link #takeFlush()}, but fsyncs even if no record requires it. For interval-based fsync policies. */
-    public @Nullable FlushTask takeForcedFlush() {
+    public @Nullable FlushTask takeFsyncFlush() {
         return takeFlush(true);
     }
 

@@ -93,7 +93,7 @@ public final class ReceivedCopy {
             to.write(offset, List.of(bytes));
             if (unsyncedBytes.addAndGet(lengthBytes) >= STEP_BYTES) {
                 unsyncedBytes.set(0);
-                to.force();
+                to.fsync();
             }
         }
     }
@@ -112,7 +112,7 @@ public final class ReceivedCopy {
             throw damaged(copied, 0, "a wrong checksum", "a valid checkpoint");
         } else {
             try (LogFile written = storage.open(name)) {
-                written.force();
+                written.fsync();
             }
         }
         incomplete.remove(file);
@@ -131,10 +131,10 @@ public final class ReceivedCopy {
             TailRepair rest = new TailRepair(storage);
             for (long at = position; at < base + size; at += STEP_BYTES) { // zero-fill like any segment
                 rest.zero(segment, at, Math.min(at + STEP_BYTES, base + size));
-                segment.file.open().force();
+                segment.file.open().fsync();
             }
             rest.endAt(segment, position, position);
-            segment.file.open().force();
+            segment.file.open().fsync();
         } catch (BadBatch e) {
             throw damaged(copied, position, e.found, e.expected);
         } finally {
@@ -161,7 +161,7 @@ public final class ReceivedCopy {
         if (!incomplete.isEmpty()) {
             throw new IllegalStateException(incomplete.size() + " of " + files.size() + " files are not complete");
         }
-        storage.forceDirectory();
+        storage.fsyncDirectory();
         storage.create(REPLACING).close();
         resume(storage);
     }
@@ -172,25 +172,25 @@ public final class ReceivedCopy {
      */
     static void resume(Storage storage) throws IOException {
         if (storage.list().contains(REPLACING)) {
-            storage.forceDirectory();
+            storage.fsyncDirectory();
             for (String name : storage.list()) {
                 if (FileNames.isOfLog(name)) {
                     storage.delete(name);
                 }
             }
-            storage.forceDirectory();
+            storage.fsyncDirectory();
             storage.rename(REPLACING, REPLACED);
         }
         if (storage.list().contains(REPLACED)) {
-            storage.forceDirectory();
+            storage.fsyncDirectory();
             for (String name : storage.list()) {
                 if (name.endsWith(FileNames.COPY)) {
                     storage.rename(name, name.substring(0, name.length() - FileNames.COPY.length()));
                 }
             }
-            storage.forceDirectory();
+            storage.fsyncDirectory();
             storage.delete(REPLACED);
-            storage.forceDirectory();
+            storage.fsyncDirectory();
         }
     }
 

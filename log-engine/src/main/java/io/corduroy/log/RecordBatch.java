@@ -64,12 +64,12 @@ public final class RecordBatch {
     }
 
     /** The fsynced position when the batch was sealed, or 0 if unknown. */
-    public long forcedPosition() {
+    public long fsyncedPosition() {
         return BatchFormat.fsyncedPosition(bytes, 0);
     }
 
     /** Whether one of its records requires an fsync. */
-    public boolean forced() {
+    public boolean fsynced() {
         return (BatchFormat.flags(bytes, 0) & BatchFormat.FLAG_FSYNCED) != 0;
     }
 

@@ -53,7 +53,7 @@ final class SegmentFile {
             storage.create(name).close();
         } else {
             storage.rename(spareName, name);
-            storage.forceDirectory();
+            storage.fsyncDirectory();
         }
         placed = true;
     }

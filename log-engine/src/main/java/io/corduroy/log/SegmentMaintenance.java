@@ -17,7 +17,7 @@ final class SegmentMaintenance {
     private final SegmentTable segments;
     private final SegmentSpace space;
     private final FlushQueue flushes;
-    private final Checkpoints checkpoints;
+    private final CheckpointTracker checkpoints;
     private final CopyRegistry copies;
     private final SegmentReads reads;
     private final BatchCache cache;
@@ -32,7 +32,7 @@ final class SegmentMaintenance {
             SegmentTable segments,
             SegmentSpace space,
             FlushQueue flushes,
-            Checkpoints checkpoints,
+            CheckpointTracker checkpoints,
             CopyRegistry copies,
             SegmentReads reads,
             BatchCache cache) {

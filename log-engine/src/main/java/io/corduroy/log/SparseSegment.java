@@ -58,13 +58,13 @@ final class SparseSegment {
         String temporary = file.name() + FileNames.TEMPORARY;
         try (LogFile created = storage.create(temporary)) {
             created.write(spare.sizeBytes() - 1, List.of(ByteBuffer.allocate(1)));
-            created.force();
+            created.fsync();
             storage.rename(spare.name(), file.name() + STANDBY);
         } catch (DiskFullException e) {
             storage.delete(temporary);
             return null;
         }
-        storage.forceDirectory(); // recovery knows a sparse segment by its standby
+        storage.fsyncDirectory(); // recovery knows a sparse segment by its standby
         file.place(temporary);
         return new SparseSegment(storage, file, spare);
     }
@@ -88,9 +88,9 @@ final class SparseSegment {
         allocating(() -> zeroUpTo(sizeBytes));
         MaintenanceTask.Spare unused = standby;
         if (unused != null) {
-            file.open().force();
+            file.open().fsync();
             storage.rename(file.name() + STANDBY, unused.name());
-            storage.forceDirectory();
+            storage.fsyncDirectory();
         }
         return unused;
     }
@@ -125,10 +125,10 @@ final class SparseSegment {
             for (long at = 0; from.read(at, window.clear()) > 0; at += window.limit()) {
                 to.write(at, List.of(window.flip()));
             }
-            to.force();
+            to.fsync();
         }
         storage.rename(name + STANDBY, name);
-        storage.forceDirectory();
+        storage.fsyncDirectory();
     }
 
     /** Allocates the segment that was sparse when the log was last open. Changes none of its bytes. */
@@ -158,7 +158,7 @@ final class SparseSegment {
             moveToStandby(storage, name, sparse);
             return;
         }
-        sparse.force();
+        sparse.fsync();
     }
 
     private static boolean hasZeroSector(byte[] bytes, int length) {

@@ -22,7 +22,7 @@ record TailRepair(Storage storage, int windowBytes) {
             storage.delete(segment.file.name());
         }
         if (!segments.isEmpty()) {
-            storage.forceDirectory();
+            storage.fsyncDirectory();
         }
     }
 
@@ -58,7 +58,7 @@ record TailRepair(Storage storage, int windowBytes) {
             if (segment.end >= witnessedFsynced) {
                 LogFile file = segment.file.open();
                 rewrite(file, Math.max(segment.base, witnessedFsynced) - segment.base, segment.end - segment.base);
-                file.force();
+                file.fsync();
             }
         }
     }

@@ -53,8 +53,8 @@ final class TailScan {
             return; // torn: no evidence, but it will be overwritten
         }
         completeBatches++;
-        if (batch.forcedPosition() > fsyncedPosition) {
-            fsyncedPosition = batch.forcedPosition();
+        if (batch.fsyncedPosition() > fsyncedPosition) {
+            fsyncedPosition = batch.fsyncedPosition();
             witness = "the batch at position " + position + " in " + segment.file.name();
         }
     }

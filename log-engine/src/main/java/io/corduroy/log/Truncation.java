@@ -40,7 +40,7 @@ final class Truncation {
         String note = FileNames.truncation(position);
         storage.delete(note);
         storage.create(note).close();
-        storage.forceDirectory();
+        storage.fsyncDirectory();
         return note;
     }
 
@@ -48,9 +48,9 @@ final class Truncation {
         TailRepair repair = new TailRepair(storage);
         repair.delete(behind);
         repair.endAt(last, position, writtenEnd + EndMark.BYTES);
-        last.file.open().force();
+        last.file.open().fsync();
         storage.delete(note);
-        storage.forceDirectory();
+        storage.fsyncDirectory();
     }
 
     /**

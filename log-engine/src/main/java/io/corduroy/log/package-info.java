@@ -2,7 +2,7 @@
  * One partition's log on one node's disk: batches, segments, recovery, reading, checkpoints, deletion.
  *
  * <p>The <em>owner</em> is the state machine that uses the log. {@code PartitionLog} and its parts run on the owner's
- * thread, and tasks do the blocking work on other threads. In names, {@code force} means fsync.
+ * thread, and tasks do the blocking work on other threads.
  *
  * <h2>The types by job</h2> They share one package because the public tasks and {@code PartitionLog}
  * use the package-private state of segments, batches and checkpoints.
@@ -17,7 +17,7 @@
  *   <li>Deletion and preallocation: {@code LiveRecords}, {@code SegmentMaintenance}, {@code MaintenanceTask},
  *       {@code SegmentSpace}, {@code IncrementalFsync}.
  *   <li>Checkpoints: {@code Checkpointer}, the other {@code Checkpoint…} types, {@code KeptEntries}, {@code KeptEntry}.
- *   <li>Recovery: {@code Recovery}, {@code OpenedLog}, {@code TailScan}, {@code BitFlipDetector}, {@code TailRepair},
+ *   <li>Recovery: {@code LogRecovery}, {@code OpenedLog}, {@code TailScan}, {@code BitFlipDetector}, {@code TailRepair},
  *       {@code CutMarker}.
  *   <li>Snapshots for replicas and backups: {@code LogCopy}, {@code CopiedFile}, {@code CopyRegistry}, {@code ReceivedCopy}.
  *   <li>Ranges for mirrors: {@code RangeRead}, {@code BatchAssembler}.

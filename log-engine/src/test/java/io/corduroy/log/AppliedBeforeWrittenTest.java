@@ -112,7 +112,7 @@ class AppliedBeforeWrittenTest {
 
     @Test
     void aFlushOfThemLeavesTheOpenBatchOpen() {
-        log.append(0, ByteBuffer.allocate(1), Durability.FORCED);
+        log.append(0, ByteBuffer.allocate(1), Durability.FSYNCED);
 
         FlushTask task = Objects.requireNonNull(log.takeFlushOfSealed(true));
 

@@ -35,10 +35,10 @@ class BatchBufferTest {
         for (ByteBuffer record : records) {
             int limit = (int) LogConfig.longestBatchBytes(record.remaining(), alignment);
             if (random.nextBoolean()) {
-                open(2 << 20).add(record(2_000_000), ByteBuffer.allocate(0), Durability.FORCED); // never sealed
+                open(2 << 20).add(record(2_000_000), ByteBuffer.allocate(0), Durability.FSYNCED); // never sealed
             }
             OpenBatch batch = open(limit);
-            batch.add(record, ByteBuffer.allocate(0), Durability.FORCED);
+            batch.add(record, ByteBuffer.allocate(0), Durability.FSYNCED);
             sealed.add(batch.seal(0, alignment));
         }
 
@@ -54,7 +54,7 @@ class BatchBufferTest {
         OpenBatch batch = open(1 << 20);
         int count = 0;
         for (; batch.accepts(1); count++) {
-            batch.add(ByteBuffer.wrap(new byte[] {(byte) count}), ByteBuffer.allocate(0), Durability.FORCED);
+            batch.add(ByteBuffer.wrap(new byte[] {(byte) count}), ByteBuffer.allocate(0), Durability.FSYNCED);
         }
 
         assertThat(count).isEqualTo(65_535);

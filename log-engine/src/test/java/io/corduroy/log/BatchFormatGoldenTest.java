@@ -28,8 +28,8 @@ class BatchFormatGoldenTest {
                 .isEqualTo(HexFormat.of().formatHex(golden));
         RecordBatch decoded = BatchFormatPropertyTest.decode(ByteBuffer.wrap(golden), 4711);
         assertThat(decoded.record(0)).isEqualTo(ByteBuffer.wrap(new byte[] {1, 2, 3}));
-        assertThat(decoded.forcedPosition()).isEqualTo(4000);
-        assertThat(decoded.forced()).isTrue();
+        assertThat(decoded.fsyncedPosition()).isEqualTo(4000);
+        assertThat(decoded.fsynced()).isTrue();
         assertThat(decoded.baseTimestampMs()).isEqualTo(1_700_000_000_123L);
     }
 

@@ -36,7 +36,7 @@ class BatchFormatPropertyTest {
         assertThat(decoded.position()).isEqualTo(position);
         assertThat(decoded.lengthBytes() % alignment).isZero();
         long delta = position - position / 2;
-        assertThat(decoded.forcedPosition()).isEqualTo(delta < 0xFFFF_FFFFL ? position / 2 : 0);
+        assertThat(decoded.fsyncedPosition()).isEqualTo(delta < 0xFFFF_FFFFL ? position / 2 : 0);
     }
 
     @Property(tries = 200)
@@ -76,7 +76,7 @@ class BatchFormatPropertyTest {
             int half = record.length / 2;
             ByteBuffer head = ByteBuffer.wrap(record, 0, half);
             ByteBuffer body = ByteBuffer.wrap(record, half, record.length - half);
-            batch.add(head, body, Durability.FORCED);
+            batch.add(head, body, Durability.FSYNCED);
         }
         return batch.seal(fsyncedPosition, alignment);
     }

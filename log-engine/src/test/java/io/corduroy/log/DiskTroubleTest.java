@@ -19,11 +19,11 @@ class DiskTroubleTest {
     private final SimulatedDisk disk = new SimulatedDisk(7);
 
     @Test
-    void failsForGoodWhenAForceFails() throws IOException {
+    void failsForGoodWhenAnFsyncFails() throws IOException {
         PartitionLog log = Driver.open(disk.storage(), CONFIG);
         Driver.store(log, "one");
         Driver.append(log, "two");
-        disk.setFault(failing(DiskFault.Operation.FORCE));
+        disk.setFault(failing(DiskFault.Operation.FSYNC));
         FlushTask task = Driver.takeFlush(log);
 
         assertThatThrownBy(task::run).isInstanceOf(IOException.class);
@@ -41,7 +41,7 @@ class DiskTroubleTest {
         PartitionLog log = Driver.open(disk.storage(), CONFIG);
         Driver.store(log, "one");
         Driver.append(log, "two");
-        disk.setFault(failing(DiskFault.Operation.FORCE));
+        disk.setFault(failing(DiskFault.Operation.FSYNC));
         FlushTask task = Driver.takeFlush(log);
         assertThatThrownBy(task::run).isInstanceOf(IOException.class);
         disk.setFault(DiskFault.NONE);

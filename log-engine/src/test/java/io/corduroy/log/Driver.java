@@ -26,7 +26,7 @@ final class Driver {
     }
 
     static long append(PartitionLog log, String text) {
-        log.append(1_700_000_000_000L, bytes(text), Durability.FORCED);
+        log.append(1_700_000_000_000L, bytes(text), Durability.FSYNCED);
         return log.appendPosition();
     }
 

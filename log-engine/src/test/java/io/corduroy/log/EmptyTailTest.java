@@ -31,7 +31,7 @@ class EmptyTailTest {
         LogConfig config = LogConfig.durable().withAlignmentBytes(alignment);
         PartitionLog log = Driver.open(disk.storage(), config);
         log.reserve(0, 1 + count, 2_000);
-        log.append(0, Driver.bytes("first"), Durability.FORCED);
+        log.append(0, Driver.bytes("first"), Durability.FSYNCED);
         log.appendEmpty(count);
         Driver.flush(log);
         assertHolds(Driver.read(log, 0), count);

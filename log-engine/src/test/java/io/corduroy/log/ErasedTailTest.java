@@ -50,9 +50,9 @@ class ErasedTailTest {
         Driver.store(log, "earlier");
         long start = log.endPosition();
         for (int i = 0; i < 3; i++) { // one write of three batches
-            log.append(0, ByteBuffer.wrap("x".repeat(300).getBytes(UTF_8)), Durability.FORCED);
+            log.append(0, ByteBuffer.wrap("x".repeat(300).getBytes(UTF_8)), Durability.FSYNCED);
         }
-        log.onFlushed(Objects.requireNonNull(log.takeForcedFlush()).run());
+        log.onFlushed(Objects.requireNonNull(log.takeFsyncFlush()).run());
         long end = log.endPosition();
         String name = log.extents().get(0).file();
 

@@ -198,7 +198,7 @@ final class LogOwner {
                     ByteBuffer old = batch(position).record(entry.getValue().index);
                     byte[] payload = new byte[old.remaining() - 9];
                     old.position(9).get(payload);
-                    append(MOVE, entry.getKey(), payload, Durability.FORCED);
+                    append(MOVE, entry.getKey(), payload, Durability.FSYNCED);
                 }
             }
         }
@@ -231,11 +231,11 @@ final class LogOwner {
     }
 
     void flush() throws IOException {
-        FlushTask task = random.nextInt(4) == 0 ? log().takeForcedFlush() : log().takeFlush();
+        FlushTask task = random.nextInt(4) == 0 ? log().takeFsyncFlush() : log().takeFlush();
         if (task != null) {
             FlushTask.Result result = task.run();
             log().onFlushed(result);
-            while (!unsynced.isEmpty() && unsynced.getFirst().batchPosition < log().forcedPosition()) {
+            while (!unsynced.isEmpty() && unsynced.getFirst().batchPosition < log().fsyncedPosition()) {
                 fsyncedCount = unsynced.removeFirst().countWithRecord;
             }
         }
@@ -288,7 +288,7 @@ final class LogOwner {
         });
         if (task != null) {
             log().onCheckpointed(task.run());
-            if (log().forcedPosition() >= log().appliedPosition()) {
+            if (log().fsyncedPosition() >= log().appliedPosition()) {
                 fsyncedCount = Math.max(fsyncedCount, appliedCount);
             }
         }
@@ -307,10 +307,10 @@ final class LogOwner {
                 if (isOpen()) {
                     int bytes =
                             random.nextInt(20) == 0 ? random.nextInt(config.maxRecordBytes() - 9) : random.nextInt(200);
-                    put(bytes, random.nextInt(3) == 0 ? Durability.WRITTEN : Durability.FORCED);
+                    put(bytes, random.nextInt(3) == 0 ? Durability.WRITTEN : Durability.FSYNCED);
                 }
             }
-            case 4, 5 -> drop(random.nextBoolean() ? Durability.WRITTEN : Durability.FORCED);
+            case 4, 5 -> drop(random.nextBoolean() ? Durability.WRITTEN : Durability.FSYNCED);
             case 6, 7 -> flush();
             case 8 -> applyWritten();
             case 9 -> maintain(0);

@@ -33,14 +33,14 @@ class PartitionLogFilesTest {
             PartitionLog log = open(storage, 1, new ArrayList<>());
             for (int i = 0; i < 500; i++) {
                 expected.add("record " + i);
-                log.append(i, bytes("record"), bytes(" " + i), Durability.FORCED);
+                log.append(i, bytes("record"), bytes(" " + i), Durability.FSYNCED);
                 if (i % 7 == 0) {
                     flush(log);
                 }
             }
             flush(log);
 
-            assertThat(log.forcedPosition()).isEqualTo(log.endPosition());
+            assertThat(log.fsyncedPosition()).isEqualTo(log.endPosition());
         }
 
         List<String> found = new ArrayList<>();
@@ -77,7 +77,7 @@ class PartitionLogFilesTest {
                 flush(log, () -> log.addLive(log.appendPosition()));
             }
             // A file that still needs an fsync stays open.
-            log.onFlushed(Objects.requireNonNull(log.takeForcedFlush()).run());
+            log.onFlushed(Objects.requireNonNull(log.takeFsyncFlush()).run());
             assertThat(openFiles()).isLessThan(100);
             read(log, positions);
             assertThat(openFiles()).isLessThan(100);

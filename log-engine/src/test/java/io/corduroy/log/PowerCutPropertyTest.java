@@ -46,10 +46,10 @@ class PowerCutPropertyTest {
             }
         }
         owner.recover();
-        owner.put(100, Durability.FORCED);
+        owner.put(100, Durability.FSYNCED);
         owner.flush();
 
         assertThat(recoveries).isPositive();
-        assertThat(owner.log().forcedPosition()).isEqualTo(owner.log().endPosition());
+        assertThat(owner.log().fsyncedPosition()).isEqualTo(owner.log().endPosition());
     }
 }

@@ -25,7 +25,7 @@ class ReadCacheTest {
         PartitionLog log = opened.log();
         log.beginEpoch(1);
         for (int i = 0; i < 100; i++) {
-            log.append(i, ByteBuffer.allocate(500), Durability.FORCED);
+            log.append(i, ByteBuffer.allocate(500), Durability.FSYNCED);
         }
         for (FlushTask task = log.takeFlush(); task != null; task = log.takeFlush()) {
             log.onFlushed(task.run());

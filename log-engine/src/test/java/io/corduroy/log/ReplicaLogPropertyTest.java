@@ -53,10 +53,10 @@ class ReplicaLogPropertyTest {
                 recover(fsynced);
                 while (true) {
                     step();
-                    fsynced = log().forcedPosition();
+                    fsynced = log().fsyncedPosition();
                 }
             } catch (SimulatedCrash crash) {
-                fsynced = opened == null ? fsynced : Math.min(fsynced, opened.forcedPosition());
+                fsynced = opened == null ? fsynced : Math.min(fsynced, opened.fsyncedPosition());
                 if (random.nextInt(4) == 0) {
                     disk.kill();
                 } else {
@@ -127,7 +127,7 @@ class ReplicaLogPropertyTest {
 
     private void copy() {
         if (log().admission() == Admission.OPEN) {
-            long claim = random.nextBoolean() ? log().forcedPosition() : log().endPosition();
+            long claim = random.nextBoolean() ? log().fsyncedPosition() : log().endPosition();
             copy(random.nextInt(3) == 0 ? 0 : claim);
         }
     }
@@ -140,7 +140,7 @@ class ReplicaLogPropertyTest {
         OpenBatch open = new OpenBatch(position, epoch, 1_000, anywhere, 4096, draft);
         byte[] body = new byte[random.nextInt(10) == 0 ? 2500 : random.nextInt(300)];
         random.nextBytes(body);
-        open.add(ByteBuffer.allocate(8).putLong(0, random.nextLong()), ByteBuffer.wrap(body), Durability.FORCED);
+        open.add(ByteBuffer.allocate(8).putLong(0, random.nextLong()), ByteBuffer.wrap(body), Durability.FSYNCED);
         RecordBatch batch = open.seal(claim, 1);
         everWritten.add(text(batch));
         log().appendCopy(batch);
@@ -184,7 +184,7 @@ class ReplicaLogPropertyTest {
     private void applyFsynced() throws IOException {
         for (RecordBatch batch : List.copyOf(held)) {
             if (batch.position() == log().appliedPosition()
-                    && batch.endPosition() <= log().forcedPosition()
+                    && batch.endPosition() <= log().fsyncedPosition()
                     && random.nextInt(3) > 0) {
                 RecordBatch cached = log().cached(batch.position());
                 RecordBatch read = cached != null ? cached : Driver.read(log(), batch.position());

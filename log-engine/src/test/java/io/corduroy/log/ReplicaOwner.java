@@ -94,7 +94,7 @@ final class ReplicaOwner {
         if (log.admission() == Admission.OPEN) {
             byte[] body = new byte[random.nextInt(10) == 0 ? 2500 : random.nextInt(300)];
             random.nextBytes(body);
-            log.append(1_000, ByteBuffer.wrap(body), random.nextBoolean() ? Durability.FORCED : Durability.WRITTEN);
+            log.append(1_000, ByteBuffer.wrap(body), random.nextBoolean() ? Durability.FSYNCED : Durability.WRITTEN);
         }
     }
 

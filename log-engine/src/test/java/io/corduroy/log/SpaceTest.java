@@ -77,13 +77,13 @@ class SpaceTest {
             Driver.flush(log);
             Driver.maintain(log, 0);
         }
-        FlushTask late = Objects.requireNonNull(log.takeForcedFlush());
+        FlushTask late = Objects.requireNonNull(log.takeFsyncFlush());
         Driver.checkpoint(log);
         Driver.checkpoint(log);
         Driver.maintain(log, 0);
 
         log.onFlushed(late.run());
-        assertThat(log.forcedPosition()).isEqualTo(log.endPosition());
+        assertThat(log.fsyncedPosition()).isEqualTo(log.endPosition());
         Driver.maintain(log, 0);
         assertThat(log.segments()).hasSize(1);
     }

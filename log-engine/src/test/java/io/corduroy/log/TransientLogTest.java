@@ -35,7 +35,7 @@ class TransientLogTest {
     @Test
     void neverWritesWhatDiesYoungAndNeverFsyncs() throws IOException {
         PartitionLog log = Driver.open(disk.storage(), CONFIG);
-        long fsyncsBefore = disk.forceCount();
+        long fsyncsBefore = disk.fsyncCount();
         Deque<Long> live = new ArrayDeque<>();
         for (int i = 0; i < 1000; i++) {
             live.add(keep(log, "x".repeat(100)));
@@ -46,7 +46,7 @@ class TransientLogTest {
         }
 
         assertThat(disk.writtenBytes()).isZero();
-        assertThat(disk.forceCount()).isEqualTo(fsyncsBefore);
+        assertThat(disk.fsyncCount()).isEqualTo(fsyncsBefore);
         assertThat(log.segments()).hasSizeLessThan(4);
     }
 

@@ -27,7 +27,7 @@ final class UnsyncedDisk implements Storage, LogFile {
     }
 
     @Override
-    public void force() {
+    public void fsync() {
         bytes = 0;
     }
 
@@ -78,7 +78,7 @@ final class UnsyncedDisk implements Storage, LogFile {
     public void delete(String name) {}
 
     @Override
-    public void forceDirectory() {}
+    public void fsyncDirectory() {}
 
     @Override
     public void close() {}

@@ -133,7 +133,7 @@ public final class DiskLimit {
 
     private static int append(PartitionLog log) throws IOException {
         appendRecord(log);
-        FlushTask task = log.takeForcedFlush();
+        FlushTask task = log.takeFsyncFlush();
         if (task == null) {
             throw new IllegalStateException("the log has nothing to flush after an append");
         }
@@ -144,7 +144,10 @@ public final class DiskLimit {
 
     private static void appendRecord(PartitionLog log) {
         log.append(
-                Samples.NOW_MS, ByteBuffer.allocate(HEAD_BYTES), ByteBuffer.allocate(PAYLOAD_BYTES), Durability.FORCED);
+                Samples.NOW_MS,
+                ByteBuffer.allocate(HEAD_BYTES),
+                ByteBuffer.allocate(PAYLOAD_BYTES),
+                Durability.FSYNCED);
     }
 
     /** Several appenders on a log that two threads share. The lock stands in for the partition's event loop. */
@@ -180,10 +183,10 @@ public final class DiskLimit {
 
         private synchronized FlushTask next() throws IOException {
             try {
-                FlushTask task = log.takeForcedFlush();
+                FlushTask task = log.takeFsyncFlush();
                 while (task == null) {
                     wait();
-                    task = log.takeForcedFlush();
+                    task = log.takeFsyncFlush();
                 }
                 return task;
             } catch (InterruptedException e) {

@@ -40,9 +40,9 @@ final class InlinePartition implements PartitionShell {
         VoidStorage disk = new VoidStorage();
         try {
             OpenedLog opened = PartitionLog.open(disk.directory("log"), LogConfig.durable());
-            OpenedLog volatileLog = PartitionLog.open(disk.directory("transient"), LogConfig.transientLog());
-            volatileLog.replay(batch -> {});
-            engine = new PartitionEngine(1, BrokerConfig.defaults(), opened.log(), volatileLog.log(), this);
+            OpenedLog transientLog = PartitionLog.open(disk.directory("transient"), LogConfig.transientLog());
+            transientLog.replay(batch -> {});
+            engine = new PartitionEngine(1, BrokerConfig.defaults(), opened.log(), transientLog.log(), this);
             engine.recover(opened, 0xC0FFEE, nowMs);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

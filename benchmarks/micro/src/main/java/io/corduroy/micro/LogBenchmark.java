@@ -44,9 +44,9 @@ public class LogBenchmark extends Microbenchmark {
 
     private void append(int count) throws IOException {
         for (int i = 0; i < count; i++) {
-            log.append(Samples.NOW_MS, head, body, Durability.FORCED);
+            log.append(Samples.NOW_MS, head, body, Durability.FSYNCED);
         }
-        for (FlushTask task = log.takeForcedFlush(); task != null; task = log.takeForcedFlush()) {
+        for (FlushTask task = log.takeFsyncFlush(); task != null; task = log.takeFsyncFlush()) {
             log.onFlushed(task.run());
         }
         log.onApplied(log.sealedPosition());

@@ -63,7 +63,7 @@ final class VoidStorage implements Storage {
     }
 
     @Override
-    public void forceDirectory() {}
+    public void fsyncDirectory() {}
 
     @Override
     public void close() {}
@@ -105,7 +105,7 @@ final class VoidStorage implements Storage {
         }
 
         @Override
-        public void force() {}
+        public void fsync() {}
 
         @Override
         public void close() {}

@@ -1,6 +1,6 @@
 package io.corduroy.membership;
 
-import io.corduroy.transport.secret.StrangerException;
+import io.corduroy.transport.secret.UnauthenticatedPeerException;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -126,7 +126,7 @@ final class PeerSockets extends DefaultSocketFactory implements Closeable {
     }
 
     private static String remedy(IOException why) {
-        if (why instanceof StrangerException) {
+        if (why instanceof UnauthenticatedPeerException) {
             return "all nodes of a cluster need the same cluster.secret";
         }
         return why instanceof SSLException

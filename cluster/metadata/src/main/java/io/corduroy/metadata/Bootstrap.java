@@ -1,7 +1,7 @@
 package io.corduroy.metadata;
 
-import io.corduroy.metadata.Fact.Founded;
-import io.corduroy.metadata.Fact.Placed;
+import io.corduroy.metadata.MetadataRecord.Founded;
+import io.corduroy.metadata.MetadataRecord.Placed;
 import io.corduroy.replication.Membership;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,10 +45,10 @@ final class Bootstrap {
                 : List.of();
     }
 
-    List<Fact> records() {
+    List<MetadataRecord> records() {
         Map<Integer, List<Integer>> placement =
-                zones().areConfigured() ? Placement.spread(withoutZones.size(), nodes, zones()) : withoutZones;
-        List<Fact> records = new ArrayList<>(List.of(new Founded(clusterId)));
+                zones().areConfigured() ? ReplicaPlacement.spread(withoutZones.size(), nodes, zones()) : withoutZones;
+        List<MetadataRecord> records = new ArrayList<>(List.of(new Founded(clusterId)));
         placement.forEach((partition, replicas) -> records.add(new Placed(partition, replicas)));
         return records;
     }

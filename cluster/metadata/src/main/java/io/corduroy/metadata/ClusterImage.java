@@ -1,20 +1,20 @@
 package io.corduroy.metadata;
 
-import io.corduroy.metadata.Fact.Draining;
-import io.corduroy.metadata.Fact.Founded;
-import io.corduroy.metadata.Fact.Held;
-import io.corduroy.metadata.Fact.Leads;
-import io.corduroy.metadata.Fact.Leaving;
-import io.corduroy.metadata.Fact.NodeCame;
-import io.corduroy.metadata.Fact.NodeLeft;
-import io.corduroy.metadata.Fact.NodeWent;
-import io.corduroy.metadata.Fact.Nominated;
-import io.corduroy.metadata.Fact.Nomination;
-import io.corduroy.metadata.Fact.Placed;
-import io.corduroy.metadata.Fact.Rebalancing;
-import io.corduroy.metadata.Fact.Recovered;
-import io.corduroy.metadata.Fact.Runs;
-import io.corduroy.metadata.Fact.Upgraded;
+import io.corduroy.metadata.MetadataRecord.Draining;
+import io.corduroy.metadata.MetadataRecord.Founded;
+import io.corduroy.metadata.MetadataRecord.Held;
+import io.corduroy.metadata.MetadataRecord.Leads;
+import io.corduroy.metadata.MetadataRecord.Leaving;
+import io.corduroy.metadata.MetadataRecord.NodeCame;
+import io.corduroy.metadata.MetadataRecord.NodeLeft;
+import io.corduroy.metadata.MetadataRecord.NodeWent;
+import io.corduroy.metadata.MetadataRecord.Nominated;
+import io.corduroy.metadata.MetadataRecord.Nomination;
+import io.corduroy.metadata.MetadataRecord.Placed;
+import io.corduroy.metadata.MetadataRecord.Rebalancing;
+import io.corduroy.metadata.MetadataRecord.Recovered;
+import io.corduroy.metadata.MetadataRecord.Runs;
+import io.corduroy.metadata.MetadataRecord.Upgraded;
 import io.corduroy.replication.Release;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -51,7 +51,7 @@ public record ClusterImage(
         NavigableMap<Integer, Long> left,
         NavigableMap<Integer, Partition> partitions,
         boolean rebalancing,
-        Releases releases,
+        NodeReleases releases,
         ClusterSettings settings,
         Zones zones) {
     /** The node ID that means no node. */
@@ -65,7 +65,7 @@ public record ClusterImage(
             new TreeMap<>(),
             new TreeMap<>(),
             false,
-            Releases.UNKNOWN,
+            NodeReleases.UNKNOWN,
             ClusterSettings.NONE,
             Zones.NONE);
 
@@ -103,7 +103,7 @@ public record ClusterImage(
             int number,
             List<Integer> founders,
             List<Integer> replicas,
-            Copies copies,
+            ActualReplicas copies,
             long nominatedEpoch,
             int nominee,
             long epoch,
@@ -138,14 +138,22 @@ public record ClusterImage(
 
         private static Partition founded(Placed placed) {
             return new Partition(
-                    placed.partition(), placed.replicas(), placed.replicas(), Copies.UNKNOWN, 0, NOBODY, 0, NOBODY, 0);
+                    placed.partition(),
+                    placed.replicas(),
+                    placed.replicas(),
+                    ActualReplicas.UNKNOWN,
+                    0,
+                    NOBODY,
+                    0,
+                    NOBODY,
+                    0);
         }
 
         private Partition placedOn(List<Integer> nodes) {
             return new Partition(number, founders, nodes, copies, nominatedEpoch, nominee, epoch, leader, logId);
         }
 
-        private Partition heldBy(Copies newer) {
+        private Partition heldBy(ActualReplicas newer) {
             return newer.position() < copies.position()
                     ? this
                     : new Partition(number, founders, replicas, newer, nominatedEpoch, nominee, epoch, leader, logId);
@@ -186,7 +194,7 @@ public record ClusterImage(
     }
 
     /** This image with more records applied. */
-    ClusterImage with(List<Fact> records, long newPosition) {
+    ClusterImage with(List<MetadataRecord> records, long newPosition) {
         if (records.isEmpty() && newPosition == position) {
             return this; // hot path: called for every node report
         }
@@ -211,7 +219,7 @@ public record ClusterImage(
         private final TreeMap<Integer, Long> left;
         private final TreeMap<Integer, Partition> partitions;
         private boolean rebalancing;
-        private Releases releases;
+        private NodeReleases releases;
         private ClusterSettings settings;
         private Zones zones;
 
@@ -226,7 +234,7 @@ public record ClusterImage(
             zones = from.zones;
         }
 
-        void add(Fact record) {
+        void add(MetadataRecord record) {
             settings = settings.with(record);
             zones = zones.with(record);
             if (record instanceof Founded founded) {
@@ -287,7 +295,7 @@ public record ClusterImage(
             }
         }
 
-        private void addOfPartition(Fact record) {
+        private void addOfPartition(MetadataRecord record) {
             if (record instanceof Placed placed) {
                 partitions.merge(
                         placed.partition(),
@@ -331,8 +339,8 @@ public record ClusterImage(
     }
 
     /** The records that rebuild this image from an empty one, for a checkpoint. */
-    List<Fact> records() {
-        List<Fact> records = new ArrayList<>();
+    List<MetadataRecord> records() {
+        List<MetadataRecord> records = new ArrayList<>();
         if (releases.level() > 0) {
             records.add(new Upgraded(releases.level()));
         }
@@ -367,7 +375,7 @@ public record ClusterImage(
         return records;
     }
 
-    private static void addRecords(Partition partition, List<Fact> records) {
+    private static void addRecords(Partition partition, List<MetadataRecord> records) {
         records.add(new Placed(partition.number, partition.founders));
         records.add(new Placed(partition.number, partition.replicas));
         records.add(new Held(partition.number, partition.copies));
@@ -424,7 +432,7 @@ public record ClusterImage(
 
     /** How many replicas a partition should have, if there are enough nodes. */
     public int replicationFactor() {
-        return settings.replicationFactor().orElse(Placement.COPIES);
+        return settings.replicationFactor().orElse(ReplicaPlacement.COPIES);
     }
 
     /** The partitions that do not have the replication factor that an administrator set, although there are enough nodes. */

@@ -1,9 +1,9 @@
 package io.corduroy.metadata;
 
-import io.corduroy.metadata.Fact.Grown;
-import io.corduroy.metadata.Fact.Listens;
-import io.corduroy.metadata.Fact.NodeLeft;
-import io.corduroy.metadata.Fact.ReplicationFactor;
+import io.corduroy.metadata.MetadataRecord.Grown;
+import io.corduroy.metadata.MetadataRecord.Listens;
+import io.corduroy.metadata.MetadataRecord.NodeLeft;
+import io.corduroy.metadata.MetadataRecord.ReplicationFactor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +32,7 @@ public record ClusterSettings(
         return listeners.getOrDefault(node, Map.of());
     }
 
-    ClusterSettings with(Fact record) {
+    ClusterSettings with(MetadataRecord record) {
         if (record instanceof Grown grown) {
             return new ClusterSettings(
                     Optional.of(counts.orElse(grown.counts()).merge(grown.counts())), replicationFactor, listeners);
@@ -54,8 +54,8 @@ public record ClusterSettings(
     }
 
     /** The records for a checkpoint. */
-    List<Fact> records() {
-        List<Fact> records = new ArrayList<>();
+    List<MetadataRecord> records() {
+        List<MetadataRecord> records = new ArrayList<>();
         counts.ifPresent(known -> records.add(new Grown(known)));
         replicationFactor.ifPresent(factor -> records.add(new ReplicationFactor(factor)));
         new TreeMap<>(listeners).forEach((node, addresses) -> records.add(new Listens(node, addresses)));

@@ -2,19 +2,19 @@ package io.corduroy.metadata;
 
 import io.corduroy.metadata.ClusterImage.Node;
 import io.corduroy.metadata.ClusterImage.Partition;
-import io.corduroy.metadata.Fact.Held;
-import io.corduroy.metadata.Fact.Leads;
-import io.corduroy.metadata.Fact.Listens;
-import io.corduroy.metadata.Fact.NodeCame;
-import io.corduroy.metadata.Fact.NodeLeft;
-import io.corduroy.metadata.Fact.NodeWent;
-import io.corduroy.metadata.Fact.NodeZone;
-import io.corduroy.metadata.Fact.Nominated;
-import io.corduroy.metadata.Fact.Nomination;
-import io.corduroy.metadata.Fact.Placed;
-import io.corduroy.metadata.Fact.Rebalancing;
-import io.corduroy.metadata.Fact.Runs;
-import io.corduroy.metadata.Fact.Upgraded;
+import io.corduroy.metadata.MetadataRecord.Held;
+import io.corduroy.metadata.MetadataRecord.Leads;
+import io.corduroy.metadata.MetadataRecord.Listens;
+import io.corduroy.metadata.MetadataRecord.NodeCame;
+import io.corduroy.metadata.MetadataRecord.NodeLeft;
+import io.corduroy.metadata.MetadataRecord.NodeWent;
+import io.corduroy.metadata.MetadataRecord.NodeZone;
+import io.corduroy.metadata.MetadataRecord.Nominated;
+import io.corduroy.metadata.MetadataRecord.Nomination;
+import io.corduroy.metadata.MetadataRecord.Placed;
+import io.corduroy.metadata.MetadataRecord.Rebalancing;
+import io.corduroy.metadata.MetadataRecord.Runs;
+import io.corduroy.metadata.MetadataRecord.Upgraded;
 import io.corduroy.metadata.Report.OfReplica;
 import io.corduroy.replication.Release;
 import java.util.ArrayList;
@@ -61,7 +61,7 @@ public final class Controller {
 
     private final long beganNs;
     private final Map<Integer, NodeReport> heard = new TreeMap<>();
-    private final Map<Integer, Steadiness> steadiness = new TreeMap<>();
+    private final Map<Integer, NodeUptime> steadiness = new TreeMap<>();
     private final Map<Integer, NominationAttempt> turns = new TreeMap<>();
     private final Map<Integer, Long> vacantSinceNs = new TreeMap<>();
     private List<Integer> view = List.of();
@@ -124,10 +124,10 @@ public final class Controller {
      *
      * @param image the current image, including this epoch's records
      */
-    public List<Fact> decide(ClusterImage image, long atNs) {
+    public List<MetadataRecord> decide(ClusterImage image, long atNs) {
         onEvent(atNs);
         nowNs = atNs;
-        List<Fact> records = new ArrayList<>();
+        List<MetadataRecord> records = new ArrayList<>();
         if (image.releases().isBelowFloor()) {
             records.add(new Upgraded(Release.LEVEL_FLOOR)); // an offline node is refused until it is upgraded, too
         }
@@ -161,7 +161,7 @@ public final class Controller {
 
     // Nodes
 
-    private void comparePresence(ClusterImage image, List<Fact> records) {
+    private void comparePresence(ClusterImage image, List<MetadataRecord> records) {
         for (int number : view) {
             NodeReport from = heard.get(number);
             Node known = image.node(number);
@@ -188,8 +188,8 @@ public final class Controller {
         }
     }
 
-    private Steadiness steadinessOf(int node) {
-        return steadiness.computeIfAbsent(node, key -> new Steadiness(beganNs));
+    private NodeUptime steadinessOf(int node) {
+        return steadiness.computeIfAbsent(node, key -> new NodeUptime(beganNs));
     }
 
     private boolean isReady(int node) {
@@ -226,8 +226,8 @@ public final class Controller {
                 && known.peerAddress().equals(report.peerAddress());
     }
 
-    private void compareReleases(ClusterImage image, List<Fact> records) {
-        List<Fact> news = new ArrayList<>();
+    private void compareReleases(ClusterImage image, List<MetadataRecord> records) {
+        List<MetadataRecord> news = new ArrayList<>();
         for (NodeReport from : heard.values()) {
             Report report = from.report();
             Node known = image.node(report.node());
@@ -242,7 +242,7 @@ public final class Controller {
         records.addAll(news);
     }
 
-    private void compareListeners(ClusterImage image, List<Fact> records) {
+    private void compareListeners(ClusterImage image, List<MetadataRecord> records) {
         for (NodeReport from : heard.values()) {
             Report report = from.report();
             if (isAsReported(image.node(report.node()), report)
@@ -252,7 +252,7 @@ public final class Controller {
         }
     }
 
-    private void compareZones(ClusterImage image, List<Fact> records) {
+    private void compareZones(ClusterImage image, List<MetadataRecord> records) {
         for (NodeReport from : heard.values()) {
             Report report = from.report();
             if (isAsReported(image.node(report.node()), report)
@@ -266,7 +266,7 @@ public final class Controller {
      * A new cluster starts at the highest level that all its nodes support. A node that joined and is down again counts with the
      * release it reported, so that it cannot delay the start.
      */
-    private static void beginAtALevel(ClusterImage image, List<Fact> records) {
+    private static void beginAtALevel(ClusterImage image, List<MetadataRecord> records) {
         boolean areFoundersThere = image.partitions().values().stream()
                 .allMatch(partition -> partition.founders().stream().allMatch(image::isPresent));
         Map<Integer, Release> releases = image.releases().byNode();
@@ -280,7 +280,7 @@ public final class Controller {
         }
     }
 
-    private void compareLeaders(ClusterImage image, List<Fact> records) {
+    private void compareLeaders(ClusterImage image, List<MetadataRecord> records) {
         for (NodeReport from : heard.values()) {
             int node = from.report().node();
             for (OfReplica replica : from.replicas().values()) {
@@ -299,7 +299,7 @@ public final class Controller {
         }
     }
 
-    private static boolean isNews(Copies known, Copies reported) {
+    private static boolean isNews(ActualReplicas known, ActualReplicas reported) {
         // A higher position counts even with the same nodes: a node may have had a replica in between, unknown to the
         // controller, and must learn that it was removed.
         boolean others = reported.position() > known.position()
@@ -313,7 +313,7 @@ public final class Controller {
 
     // Replica assignment
 
-    private void relocate(ClusterImage image, List<Fact> records) {
+    private void relocate(ClusterImage image, List<MetadataRecord> records) {
         List<Placed> moves = ReassignmentPlanner.next(image);
         records.addAll(moves);
         if (image.rebalancing()
@@ -406,7 +406,7 @@ public final class Controller {
         long epoch = Math.max(partition.nominatedEpoch(), partition.epoch());
         for (NodeReport from : heard.values()) {
             OfReplica replica = from.replicas().get(partition.number());
-            epoch = replica == null ? epoch : Math.max(epoch, replica.promisedEpoch());
+            epoch = replica == null ? epoch : Math.max(epoch, replica.votedEpoch());
         }
         NominationAttempt last = turns.get(partition.number());
         int failures = last != null && last.epoch() > partition.epoch() && !isLed(partition) ? last.failures() + 1 : 0;
@@ -447,7 +447,7 @@ public final class Controller {
     private boolean isElected(Partition partition, NominationAttempt turn) {
         NodeReport from = heard.get(partition.nominee());
         OfReplica replica = from == null ? null : from.replicas().get(partition.number());
-        return replica != null && isHeard(partition.nominee()) && replica.promisedEpoch() >= turn.epoch();
+        return replica != null && isHeard(partition.nominee()) && replica.votedEpoch() >= turn.epoch();
     }
 
     /** The node that the nominee reports as a better candidate, if any. */
@@ -474,7 +474,7 @@ public final class Controller {
     }
 
     private boolean isOnProbation(int node) {
-        Steadiness known = steadiness.get(node);
+        NodeUptime known = steadiness.get(node);
         return known != null && known.isOnProbation(nowNs);
     }
 
@@ -509,7 +509,7 @@ public final class Controller {
         for (int founder : partition.founders()) {
             NodeReport from = heard.get(founder);
             OfReplica replica = from == null ? null : from.replicas().get(partition.number());
-            if (replica != null && replica.promisedEpoch() > 0) {
+            if (replica != null && replica.votedEpoch() > 0) {
                 return false; // an election has already begun
             }
             isThere &= replica != null;
@@ -598,6 +598,6 @@ public final class Controller {
         NominationAttempt turn = turns.get(partition.number());
         return turn != null
                 && turn.epoch() > partition.epoch()
-                && nowNs - turn.untilNs() < Steadiness.FIRST_PROBATION_NS;
+                && nowNs - turn.untilNs() < NodeUptime.FIRST_PROBATION_NS;
     }
 }

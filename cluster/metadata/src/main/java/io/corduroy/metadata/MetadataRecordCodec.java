@@ -1,25 +1,25 @@
 package io.corduroy.metadata;
 
-import io.corduroy.metadata.Fact.Draining;
-import io.corduroy.metadata.Fact.Founded;
-import io.corduroy.metadata.Fact.Grown;
-import io.corduroy.metadata.Fact.Held;
-import io.corduroy.metadata.Fact.LeaderZone;
-import io.corduroy.metadata.Fact.Leads;
-import io.corduroy.metadata.Fact.Leaving;
-import io.corduroy.metadata.Fact.Listens;
-import io.corduroy.metadata.Fact.NodeCame;
-import io.corduroy.metadata.Fact.NodeLeft;
-import io.corduroy.metadata.Fact.NodeWent;
-import io.corduroy.metadata.Fact.NodeZone;
-import io.corduroy.metadata.Fact.Nominated;
-import io.corduroy.metadata.Fact.Nomination;
-import io.corduroy.metadata.Fact.Placed;
-import io.corduroy.metadata.Fact.Rebalancing;
-import io.corduroy.metadata.Fact.Recovered;
-import io.corduroy.metadata.Fact.ReplicationFactor;
-import io.corduroy.metadata.Fact.Runs;
-import io.corduroy.metadata.Fact.Upgraded;
+import io.corduroy.metadata.MetadataRecord.Draining;
+import io.corduroy.metadata.MetadataRecord.Founded;
+import io.corduroy.metadata.MetadataRecord.Grown;
+import io.corduroy.metadata.MetadataRecord.Held;
+import io.corduroy.metadata.MetadataRecord.LeaderZone;
+import io.corduroy.metadata.MetadataRecord.Leads;
+import io.corduroy.metadata.MetadataRecord.Leaving;
+import io.corduroy.metadata.MetadataRecord.Listens;
+import io.corduroy.metadata.MetadataRecord.NodeCame;
+import io.corduroy.metadata.MetadataRecord.NodeLeft;
+import io.corduroy.metadata.MetadataRecord.NodeWent;
+import io.corduroy.metadata.MetadataRecord.NodeZone;
+import io.corduroy.metadata.MetadataRecord.Nominated;
+import io.corduroy.metadata.MetadataRecord.Nomination;
+import io.corduroy.metadata.MetadataRecord.Placed;
+import io.corduroy.metadata.MetadataRecord.Rebalancing;
+import io.corduroy.metadata.MetadataRecord.Recovered;
+import io.corduroy.metadata.MetadataRecord.ReplicationFactor;
+import io.corduroy.metadata.MetadataRecord.Runs;
+import io.corduroy.metadata.MetadataRecord.Upgraded;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -50,11 +50,11 @@ final class MetadataRecordCodec {
 
     private MetadataRecordCodec() {}
 
-    static ByteBuffer encode(Fact record) {
+    static ByteBuffer encode(MetadataRecord record) {
         return FieldCodec.write(out -> write(record, out));
     }
 
-    private static void write(Fact record, DataOutputStream out) throws IOException {
+    private static void write(MetadataRecord record, DataOutputStream out) throws IOException {
         if (record instanceof NodeCame came) {
             out.writeByte(NODE_CAME);
             out.writeInt(came.node());
@@ -85,7 +85,7 @@ final class MetadataRecordCodec {
         } else if (record instanceof Runs runs) {
             out.writeByte(RUNS);
             out.writeInt(runs.node());
-            Releases.write(runs.release(), out);
+            NodeReleases.write(runs.release(), out);
         } else if (record instanceof Upgraded upgraded) {
             out.writeByte(UPGRADED);
             out.writeInt(upgraded.level());
@@ -103,7 +103,7 @@ final class MetadataRecordCodec {
     }
 
     /** Writes the records about cluster formation and reassignment. */
-    private static void writeMove(Fact metadataRecord, DataOutputStream out) throws IOException {
+    private static void writeMove(MetadataRecord metadataRecord, DataOutputStream out) throws IOException {
         if (metadataRecord instanceof Founded founded) {
             out.writeByte(FOUNDED);
             out.writeLong(founded.id());
@@ -143,15 +143,15 @@ final class MetadataRecordCodec {
     }
 
     /**
-     * See {@link Fact#decode}.
+     * See {@link MetadataRecord#decode}.
      *
      * @throws IllegalArgumentException if it is none of this version
      */
-    static Fact decode(ByteBuffer record) {
+    static MetadataRecord decode(ByteBuffer record) {
         return FieldCodec.read(record, MetadataRecordCodec::read);
     }
 
-    private static Fact read(ByteBuffer in) {
+    private static MetadataRecord read(ByteBuffer in) {
         int type = in.get();
         return switch (type) {
             case NODE_CAME_WITHOUT_PEER_ADDRESS -> new NodeCame(in.getInt(), in.getLong(), FieldCodec.readText(in), "");
@@ -166,11 +166,11 @@ final class MetadataRecordCodec {
             case LEAVING -> new Leaving(in.getInt(), in.get() != 0);
             case NODE_LEFT -> new NodeLeft(in.getInt());
             case PLACED -> new Placed(in.getInt(), FieldCodec.readNumbers(in));
-            case HELD_WITHOUT_BEHIND -> new Held(in.getInt(), Copies.readWithoutBehind(in));
-            case HELD -> new Held(in.getInt(), Copies.read(in));
+            case HELD_WITHOUT_BEHIND -> new Held(in.getInt(), ActualReplicas.readWithoutBehind(in));
+            case HELD -> new Held(in.getInt(), ActualReplicas.read(in));
             case REBALANCING -> new Rebalancing(in.get() != 0);
             case RECOVERED -> new Recovered(in.getLong());
-            case RUNS -> new Runs(in.getInt(), Releases.read(in));
+            case RUNS -> new Runs(in.getInt(), NodeReleases.read(in));
             case UPGRADED -> new Upgraded(in.getInt());
             case LISTENS -> new Listens(in.getInt(), FieldCodec.readTexts(in));
             case GROWN -> new Grown(new PartitionCounts(in.getInt(), in.getInt(), in.getInt()));

@@ -10,18 +10,18 @@ import io.corduroy.log.PartitionLog;
 import io.corduroy.log.ReadTask;
 import io.corduroy.log.RecordBatch;
 import io.corduroy.log.SegmentInfo;
-import io.corduroy.metadata.Fact.LeaderZone;
-import io.corduroy.metadata.Fact.Rebalancing;
-import io.corduroy.metadata.Fact.ReplicationFactor;
-import io.corduroy.metadata.Fact.Upgraded;
+import io.corduroy.metadata.MetadataRecord.LeaderZone;
+import io.corduroy.metadata.MetadataRecord.Rebalancing;
+import io.corduroy.metadata.MetadataRecord.ReplicationFactor;
+import io.corduroy.metadata.MetadataRecord.Upgraded;
 import io.corduroy.replication.FollowerProgress;
 import io.corduroy.replication.LogHistory;
 import io.corduroy.replication.Membership;
 import io.corduroy.replication.PeerMessage;
-import io.corduroy.replication.Promise;
 import io.corduroy.replication.Replica;
 import io.corduroy.replication.ReplicaConfig;
 import io.corduroy.replication.ReplicaOutbox;
+import io.corduroy.replication.StoredVote;
 import io.corduroy.replication.StuckLeadership;
 import io.corduroy.replication.Succession;
 import java.io.IOException;
@@ -67,7 +67,7 @@ public final class MetadataReplica {
     private ClusterImage image;
     private List<Integer> view = List.of();
     private @Nullable Controller controller;
-    private final List<Fact> proposals = new ArrayList<>();
+    private final List<MetadataRecord> proposals = new ArrayList<>();
     /** Whether the controller has new input. Otherwise it runs periodically, for its timeouts. */
     private boolean hasNewInput;
 
@@ -110,22 +110,22 @@ public final class MetadataReplica {
             OpenedLog opened,
             Membership first,
             Map<Integer, List<Integer>> placement,
-            Promise saved,
+            StoredVote saved,
             Outbox outbox,
             long nowNs)
             throws IOException {
         this.node = node;
         this.outbox = outbox;
         log = opened.log();
-        List<Fact> records = new ArrayList<>();
+        List<MetadataRecord> records = new ArrayList<>();
         history = LogHistory.read(
                 opened,
                 LogHistory.begin(first),
-                entry -> records.add(Fact.decode(entry)),
+                entry -> records.add(MetadataRecord.decode(entry)),
                 batch -> found.put(batch.position(), batch));
         image = ClusterImage.EMPTY.with(records, log.appliedPosition());
         bootstrap = new Bootstrap(saved.disk(), first, placement);
-        List<Fact> last = new ArrayList<>();
+        List<MetadataRecord> last = new ArrayList<>();
         found.values().forEach(batch -> collect(batch, last));
         foundImage = image.with(last, log.endPosition());
         replica = new Replica(node, config, log, history, saved, outbox, nowNs);
@@ -211,7 +211,7 @@ public final class MetadataReplica {
     }
 
     /** Proposes a record for an administrator. Ignored unless this node is the controller. */
-    public void propose(Fact record, long nowMs, long nowNs) {
+    public void propose(MetadataRecord record, long nowMs, long nowNs) {
         if (controller != null) {
             proposals.add(record);
             hasNewInput = true;
@@ -248,7 +248,7 @@ public final class MetadataReplica {
         replica.onTick(nowNs);
         stuck.check(replica, controller == null && disk.state() == DiskCondition.State.STALLED, nowNs);
         if (replica.isLeading() && image.id() != 0) { // until then the initial membership applies
-            replica.moveTowards(Placement.ofZero(replica.membership(), image), ClusterImage.NOBODY, nowNs);
+            replica.moveTowards(ReplicaPlacement.ofZero(replica.membership(), image), ClusterImage.NOBODY, nowNs);
         }
         process(nowMs, nowNs);
     }
@@ -292,7 +292,7 @@ public final class MetadataReplica {
     }
 
     /** Handles a vote record that has become durable. */
-    public void onSaved(Promise vote, long nowMs, long nowNs) {
+    public void onSaved(StoredVote vote, long nowMs, long nowNs) {
         replica.onSaved(vote, nowNs);
         process(nowMs, nowNs);
     }
@@ -339,7 +339,7 @@ public final class MetadataReplica {
     private void process(long nowMs, long nowNs) {
         apply();
         decide(nowMs, nowNs);
-        FlushTask task = log.takeForcedFlush();
+        FlushTask task = log.takeFsyncFlush();
         replica.onAppended(nowNs);
         if (task != null) {
             outbox.flush(task);
@@ -352,7 +352,7 @@ public final class MetadataReplica {
     }
 
     private void apply() {
-        List<Fact> records = new ArrayList<>();
+        List<MetadataRecord> records = new ArrayList<>();
         long end = Math.min(replica.commitPosition(), log.writtenPosition());
         while (log.appliedPosition() < end) {
             RecordBatch batch = log.cached(log.appliedPosition());
@@ -374,11 +374,11 @@ public final class MetadataReplica {
         }
     }
 
-    static void collect(RecordBatch batch, List<Fact> records) {
+    static void collect(RecordBatch batch, List<MetadataRecord> records) {
         for (int i = 0; i < batch.recordCount(); i++) {
             ByteBuffer record = batch.record(i);
             if (Membership.decode(record).isEmpty()) {
-                records.add(Fact.decode(record));
+                records.add(MetadataRecord.decode(record));
             }
         }
     }
@@ -410,7 +410,7 @@ public final class MetadataReplica {
         }
         hasNewInput = false;
         lookedNs = nowNs;
-        List<Fact> records = new ArrayList<>(image.id() == 0 ? bootstrap.records() : List.of());
+        List<MetadataRecord> records = new ArrayList<>(image.id() == 0 ? bootstrap.records() : List.of());
         proposals.stream().filter(this::isPossible).forEach(records::add);
         if (records.stream().anyMatch(record -> record instanceof ReplicationFactor || record instanceof LeaderZone)) {
             records.add(new Rebalancing(true)); // carries out the change
@@ -418,7 +418,7 @@ public final class MetadataReplica {
         proposals.clear();
         controller.onVoters(replica.membership().voters());
         records.addAll(controller.decide(image.with(records, image.position()), nowNs));
-        records.forEach(record -> log.append(nowMs, record.encode(), Durability.FORCED));
+        records.forEach(record -> log.append(nowMs, record.encode(), Durability.FSYNCED));
     }
 
     /** On a full disk the controller works from the reserve: partitions need leaders to free space. */
@@ -429,7 +429,7 @@ public final class MetadataReplica {
     }
 
     /** Rechecks a proposal. Its sender may not know that a node has left or returned with an older release. */
-    private boolean isPossible(Fact proposal) {
+    private boolean isPossible(MetadataRecord proposal) {
         return proposal instanceof Upgraded upgraded
                 ? upgraded.level() <= image.possibleLevel()
                 : ReassignmentPlanner.isPossible(proposal, image);
@@ -437,7 +437,7 @@ public final class MetadataReplica {
 
     /** Begins a checkpoint of the applied records; null if the log cannot take one now. */
     static @Nullable CheckpointTask checkpoint(PartitionLog log, LogHistory history, ClusterImage image) {
-        List<Fact> records = image.records();
+        List<MetadataRecord> records = image.records();
         long firstPosition = log.segments().stream()
                 .mapToLong(SegmentInfo::basePosition)
                 .findFirst()
@@ -445,7 +445,7 @@ public final class MetadataReplica {
         ByteBuffer kept = history.encode(log.appliedPosition(), firstPosition);
         return log.checkpoint(sink -> {
             sink.write(kept.duplicate());
-            for (Fact record : records) {
+            for (MetadataRecord record : records) {
                 sink.write(record.encode());
             }
         });

@@ -1,7 +1,7 @@
 package io.corduroy.metadata;
 
 import io.corduroy.metadata.ClusterImage.Node;
-import io.corduroy.metadata.Fact.Placed;
+import io.corduroy.metadata.MetadataRecord.Placed;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.corduroy.metadata;
 
 import io.corduroy.metadata.ClusterImage.Node;
 import io.corduroy.metadata.ClusterImage.Partition;
-import io.corduroy.metadata.Fact.Placed;
+import io.corduroy.metadata.MetadataRecord.Placed;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -72,7 +72,7 @@ final class ReassignmentPlanner {
     }
 
     /** Whether a proposal is still valid. A partition assigned to a node that has left would wait for it forever. */
-    static boolean isPossible(Fact wish, ClusterImage image) {
+    static boolean isPossible(MetadataRecord wish, ClusterImage image) {
         if (!(wish instanceof Placed placed)) {
             return true;
         }

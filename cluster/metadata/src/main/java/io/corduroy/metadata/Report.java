@@ -35,14 +35,14 @@ public record Report(
     /**
      * The status of one replica.
      *
-     * @param promisedEpoch its current epoch, which a nomination must exceed
+     * @param votedEpoch its current epoch, which a nomination must exceed
      * @param leadingEpoch the epoch in which it leads and serves, or 0
      * @param logId the log's ID, if it leads
      * @param better a better candidate that this nominee has found, or {@link ClusterImage#NOBODY}
-     * @param copies the committed membership if it leads; otherwise {@link Copies#UNKNOWN}
+     * @param copies the committed membership if it leads; otherwise {@link ActualReplicas#UNKNOWN}
      */
     public record OfReplica(
-            int partition, long promisedEpoch, long leadingEpoch, long logId, int better, Copies copies) {}
+            int partition, long votedEpoch, long leadingEpoch, long logId, int better, ActualReplicas copies) {}
 
     public Report {
         replicas = List.copyOf(replicas);
@@ -60,13 +60,13 @@ public record Report(
             out.writeInt(replicas.size());
             for (OfReplica replica : replicas) {
                 out.writeInt(replica.partition());
-                out.writeLong(replica.promisedEpoch());
+                out.writeLong(replica.votedEpoch());
                 out.writeLong(replica.leadingEpoch());
                 out.writeLong(replica.logId());
                 out.writeInt(replica.better());
                 replica.copies().write(out);
             }
-            Releases.write(release, out);
+            NodeReleases.write(release, out);
             boolean hasDisk = !disk.equals(DiskCondition.HEALTHY) || !ready;
             if (!listeners.isEmpty() || !zone.isEmpty() || hasDisk) {
                 FieldCodec.writeTexts(out, listeners);
@@ -106,8 +106,8 @@ public record Report(
                                         each.getLong(),
                                         each.getLong(),
                                         each.getInt(),
-                                        Copies.read(each))),
-                        Releases.read(in),
+                                        ActualReplicas.read(each))),
+                        NodeReleases.read(in),
                         in.hasRemaining() ? FieldCodec.readTexts(in) : Map.of(),
                         in.hasRemaining() ? FieldCodec.readText(in) : "",
                         in.hasRemaining()

@@ -1,8 +1,8 @@
 package io.corduroy.metadata;
 
-import io.corduroy.metadata.Fact.LeaderZone;
-import io.corduroy.metadata.Fact.NodeLeft;
-import io.corduroy.metadata.Fact.NodeZone;
+import io.corduroy.metadata.MetadataRecord.LeaderZone;
+import io.corduroy.metadata.MetadataRecord.NodeLeft;
+import io.corduroy.metadata.MetadataRecord.NodeZone;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -96,7 +96,7 @@ public record Zones(Map<Integer, String> byNode, String leaderZone) {
 
     // Records
 
-    Zones with(Fact record) {
+    Zones with(MetadataRecord record) {
         if (record instanceof NodeZone located) {
             return withZone(located.node(), located.zone());
         } else if (record instanceof NodeLeft left) {
@@ -114,8 +114,8 @@ public record Zones(Map<Integer, String> byNode, String leaderZone) {
     }
 
     /** The records for a checkpoint. */
-    List<Fact> records() {
-        List<Fact> records = new ArrayList<>();
+    List<MetadataRecord> records() {
+        List<MetadataRecord> records = new ArrayList<>();
         byNode.forEach((node, zone) -> records.add(new NodeZone(node, zone)));
         if (!leaderZone.isEmpty()) {
             records.add(new LeaderZone(leaderZone));

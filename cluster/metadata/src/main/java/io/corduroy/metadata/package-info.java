@@ -36,7 +36,7 @@
  * release            product:text  protocol: oldest:4 newest:4  levels: oldest:4 newest:4
  *
  * report of a node   node:4  incarnation:8  leaving:1  clientAddress:text  peerAddress:text
- *                    count:4 { partition:4  promisedEpoch:8  leadingEpoch:8 (0 if it does not lead)  logId:8  better:4 (-1 if none)  copies }  release
+ *                    count:4 { partition:4  votedEpoch:8  leadingEpoch:8 (0 if it does not lead)  logId:8  better:4 (-1 if none)  copies }  release
  *                    listeners  zone:text  disk  notReady:1 (from level 5)
  *                    (trailing ones are absent if they are empty or all zero)
  *

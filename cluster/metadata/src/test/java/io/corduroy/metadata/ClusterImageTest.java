@@ -3,21 +3,21 @@ package io.corduroy.metadata;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.corduroy.metadata.Fact.Draining;
-import io.corduroy.metadata.Fact.Founded;
-import io.corduroy.metadata.Fact.Held;
-import io.corduroy.metadata.Fact.Leads;
-import io.corduroy.metadata.Fact.Leaving;
-import io.corduroy.metadata.Fact.NodeCame;
-import io.corduroy.metadata.Fact.NodeLeft;
-import io.corduroy.metadata.Fact.NodeWent;
-import io.corduroy.metadata.Fact.Nominated;
-import io.corduroy.metadata.Fact.Nomination;
-import io.corduroy.metadata.Fact.Placed;
-import io.corduroy.metadata.Fact.Rebalancing;
-import io.corduroy.metadata.Fact.Recovered;
-import io.corduroy.metadata.Fact.Runs;
-import io.corduroy.metadata.Fact.Upgraded;
+import io.corduroy.metadata.MetadataRecord.Draining;
+import io.corduroy.metadata.MetadataRecord.Founded;
+import io.corduroy.metadata.MetadataRecord.Held;
+import io.corduroy.metadata.MetadataRecord.Leads;
+import io.corduroy.metadata.MetadataRecord.Leaving;
+import io.corduroy.metadata.MetadataRecord.NodeCame;
+import io.corduroy.metadata.MetadataRecord.NodeLeft;
+import io.corduroy.metadata.MetadataRecord.NodeWent;
+import io.corduroy.metadata.MetadataRecord.Nominated;
+import io.corduroy.metadata.MetadataRecord.Nomination;
+import io.corduroy.metadata.MetadataRecord.Placed;
+import io.corduroy.metadata.MetadataRecord.Rebalancing;
+import io.corduroy.metadata.MetadataRecord.Recovered;
+import io.corduroy.metadata.MetadataRecord.Runs;
+import io.corduroy.metadata.MetadataRecord.Upgraded;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ClusterImageTest {
     private static final ClusterImage EMPTY = ClusterImage.EMPTY;
 
-    private static final List<Fact> HISTORY = List.of(
+    private static final List<MetadataRecord> HISTORY = List.of(
             new Founded(4711),
             new Placed(1, List.of(1, 2, 3)),
             new Placed(2, List.of(2, 3, 1)),
@@ -41,7 +41,7 @@ class ClusterImageTest {
             new Leads(1, 1, 1, 77),
             new Leads(2, 1, 2, 88),
             new Draining(3, true),
-            new Held(2, new Copies(99, List.of(2, 3, 1), List.of(4), 40, List.of(3))),
+            new Held(2, new ActualReplicas(99, List.of(2, 3, 1), List.of(4), 40, List.of(3))),
             new Placed(2, List.of(4, 2, 3)),
             new Leaving(1, true),
             new NodeLeft(5),
@@ -52,7 +52,7 @@ class ClusterImageTest {
             new NodeWent(2),
             new Nominated(List.of(new Nomination(2, 2, 3))));
 
-    static Stream<Fact> metadataRecords() {
+    static Stream<MetadataRecord> metadataRecords() {
         return HISTORY.stream();
     }
 
@@ -64,7 +64,7 @@ class ClusterImageTest {
 
     @ParameterizedTest
     @MethodSource("metadataRecords")
-    void aRecordIsReadAsItWasWritten(Fact record) {
+    void aRecordIsReadAsItWasWritten(MetadataRecord record) {
         assertThat(MetadataRecordCodec.decode(MetadataRecordCodec.encode(record)))
                 .isEqualTo(record);
     }
@@ -113,7 +113,7 @@ class ClusterImageTest {
                 List.of(
                         new Nominated(List.of(new Nomination(1, 1, 1))),
                         new Leads(1, 1, 1, 77),
-                        new Held(1, new Copies(99, List.of(1, 2, 4), List.of(), 100))),
+                        new Held(1, new ActualReplicas(99, List.of(1, 2, 4), List.of(), 100))),
                 2);
 
         assertThat(begun.isNeeded(3)).isFalse();
@@ -150,8 +150,9 @@ class ClusterImageTest {
                 "höst:1",
                 "höst:2",
                 List.of(
-                        new Report.OfReplica(1, 9, 0, 0, 2, Copies.UNKNOWN),
-                        new Report.OfReplica(2, 9, 9, 7, -1, new Copies(5, List.of(3), List.of(1, 2), 7, List.of(3)))),
+                        new Report.OfReplica(1, 9, 0, 0, 2, ActualReplicas.UNKNOWN),
+                        new Report.OfReplica(
+                                2, 9, 9, 7, -1, new ActualReplicas(5, List.of(3), List.of(1, 2), 7, List.of(3)))),
                 ClusterTwin.release(2),
                 Map.of(),
                 "",

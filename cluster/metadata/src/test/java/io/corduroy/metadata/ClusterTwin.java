@@ -1,9 +1,9 @@
 package io.corduroy.metadata;
 
 import io.corduroy.metadata.ClusterImage.Partition;
-import io.corduroy.metadata.Fact.Nominated;
-import io.corduroy.metadata.Fact.Nomination;
-import io.corduroy.metadata.Fact.Placed;
+import io.corduroy.metadata.MetadataRecord.Nominated;
+import io.corduroy.metadata.MetadataRecord.Nomination;
+import io.corduroy.metadata.MetadataRecord.Placed;
 import io.corduroy.metadata.Report.OfReplica;
 import io.corduroy.replication.Release;
 import io.corduroy.replication.VersionRange;
@@ -22,9 +22,9 @@ final class ClusterTwin {
     private static final int REPORT_MS = 200;
 
     ClusterImage image;
-    final List<Fact> records = new ArrayList<>();
+    final List<MetadataRecord> records = new ArrayList<>();
     /** The actual replicas by partition. A reassignment completes shortly after, if its target nodes are online. */
-    private final Map<Integer, Copies> replicaList = new TreeMap<>();
+    private final Map<Integer, ActualReplicas> replicaList = new TreeMap<>();
 
     private final TreeSet<Integer> up = new TreeSet<>();
     private final TreeSet<Integer> silent = new TreeSet<>();
@@ -54,8 +54,8 @@ final class ClusterTwin {
         for (int node = 1; node <= nodes; node++) {
             start(node);
         }
-        List<Fact> placed = new ArrayList<>();
-        Placement.spread(partitions, List.copyOf(up))
+        List<MetadataRecord> placed = new ArrayList<>();
+        ReplicaPlacement.spread(partitions, List.copyOf(up))
                 .forEach((partition, replicas) -> placed.add(new Placed(partition, replicas)));
         image = ClusterImage.EMPTY.with(placed, 0);
         placed.forEach(this::follow);
@@ -67,7 +67,7 @@ final class ClusterTwin {
     }
 
     /** An administrator has said something. */
-    void tell(Fact record) {
+    void tell(MetadataRecord record) {
         image = image.with(List.of(record), image.position() + 1);
     }
 
@@ -103,7 +103,7 @@ final class ClusterTwin {
             if (nowMs % REPORT_MS == 0) {
                 report();
             }
-            List<Fact> decided = controller.decide(image, nowMs * MS);
+            List<MetadataRecord> decided = controller.decide(image, nowMs * MS);
             records.addAll(decided);
             image = image.with(decided, image.position() + 1);
             decided.forEach(this::follow);
@@ -115,21 +115,21 @@ final class ClusterTwin {
     }
 
     /** What is decided at this moment, and comes to nothing. */
-    List<Fact> decide() {
+    List<MetadataRecord> decide() {
         controller.onView(List.copyOf(up));
         return controller.decide(image, nowMs * MS);
     }
 
     /** Applies records after a delay. The nodes have not acted on them yet. */
-    void applyLate(List<Fact> decided, int delayMs) {
+    void applyLate(List<MetadataRecord> decided, int delayMs) {
         nowMs += delayMs;
         decided.forEach(this::tell);
         controller.onApplied(nowMs * MS);
     }
 
-    private void follow(Fact record) {
+    private void follow(MetadataRecord record) {
         if (record instanceof Placed placed) {
-            replicaList.putIfAbsent(placed.partition(), new Copies(1, placed.replicas(), List.of(), 100));
+            replicaList.putIfAbsent(placed.partition(), new ActualReplicas(1, placed.replicas(), List.of(), 100));
         }
         if (record instanceof Nominated nominated) {
             for (Nomination nomination : nominated.nominations()) {
@@ -146,13 +146,13 @@ final class ClusterTwin {
     private void copy(Partition partition) {
         int number = partition.number();
         List<Integer> wished = partition.replicas();
-        Copies held = held(number);
+        ActualReplicas held = held(number);
         if (new TreeSet<>(held.voters()).equals(new TreeSet<>(wished))
                 || !hasMajority(number)
                 || !wished.stream().allMatch(node -> held.include(node) || isWorking(node))) {
             return;
         }
-        replicaList.put(number, new Copies(held.position() + 1, wished, List.of(), 100));
+        replicaList.put(number, new ActualReplicas(held.position() + 1, wished, List.of(), 100));
         int successor = working(wished);
         epochs.computeIfPresent(
                 number,
@@ -162,15 +162,15 @@ final class ClusterTwin {
 
     /** Adds and removes a replica without the controller noticing. */
     void changeReplicasAndBack(int partition) {
-        Copies now = held(partition);
-        replicaList.put(partition, new Copies(now.position() + 2, now.voters(), now.learners(), now.percent()));
+        ActualReplicas now = held(partition);
+        replicaList.put(partition, new ActualReplicas(now.position() + 2, now.voters(), now.learners(), now.percent()));
     }
 
     private int working(List<Integer> nodes) {
         return nodes.stream().filter(this::isWorking).findFirst().orElse(ClusterImage.NOBODY);
     }
 
-    private Copies held(int partition) {
+    private ActualReplicas held(int partition) {
         return Objects.requireNonNull(replicaList.get(partition));
     }
 
@@ -189,9 +189,10 @@ final class ClusterTwin {
     }
 
     void report() {
-        Map<Integer, Map<Integer, Copies>> byNode = new HashMap<>();
+        Map<Integer, Map<Integer, ActualReplicas>> byNode = new HashMap<>();
         replicaList.forEach((partition, held) -> {
-            for (Copies known : List.of(held, partition(image, partition).copies())) {
+            for (ActualReplicas known :
+                    List.of(held, partition(image, partition).copies())) {
                 for (List<Integer> nodes : List.of(known.voters(), known.learners())) {
                     nodes.forEach(node -> byNode.computeIfAbsent(node, absent -> new TreeMap<>())
                             .put(partition, held));
@@ -203,7 +204,7 @@ final class ClusterTwin {
                 .forEach(node -> controller.onReport(reportOf(node, byNode.getOrDefault(node, Map.of())), nowMs * MS));
     }
 
-    private Report reportOf(int node, Map<Integer, Copies> partitions) {
+    private Report reportOf(int node, Map<Integer, ActualReplicas> partitions) {
         List<OfReplica> own = new ArrayList<>();
         partitions.forEach((partition, held) -> {
             boolean isOld =
@@ -220,7 +221,7 @@ final class ClusterTwin {
                         isOld
                                 ? working(held.voters()) // who would not elect it, and say so
                                 : epoch != null && behind.contains(node) ? epoch.node() : ClusterImage.NOBODY,
-                        leads && !changing.contains(partition) ? held : Copies.UNKNOWN));
+                        leads && !changing.contains(partition) ? held : ActualReplicas.UNKNOWN));
             }
         });
         return new Report(

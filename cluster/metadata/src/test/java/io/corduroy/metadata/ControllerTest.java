@@ -2,15 +2,15 @@ package io.corduroy.metadata;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.corduroy.metadata.Fact.Draining;
-import io.corduroy.metadata.Fact.Held;
-import io.corduroy.metadata.Fact.Leaving;
-import io.corduroy.metadata.Fact.NodeCame;
-import io.corduroy.metadata.Fact.Nominated;
-import io.corduroy.metadata.Fact.Nomination;
-import io.corduroy.metadata.Fact.Placed;
-import io.corduroy.metadata.Fact.Rebalancing;
-import io.corduroy.metadata.Fact.Upgraded;
+import io.corduroy.metadata.MetadataRecord.Draining;
+import io.corduroy.metadata.MetadataRecord.Held;
+import io.corduroy.metadata.MetadataRecord.Leaving;
+import io.corduroy.metadata.MetadataRecord.NodeCame;
+import io.corduroy.metadata.MetadataRecord.Nominated;
+import io.corduroy.metadata.MetadataRecord.Nomination;
+import io.corduroy.metadata.MetadataRecord.Placed;
+import io.corduroy.metadata.MetadataRecord.Rebalancing;
+import io.corduroy.metadata.MetadataRecord.Upgraded;
 import io.corduroy.metadata.Report.OfReplica;
 import io.corduroy.replication.Release;
 import java.util.List;
@@ -64,7 +64,7 @@ class ControllerTest {
         ClusterTwin cluster = new ClusterTwin(3, 3);
         cluster.run(1_000);
         cluster.kill(1);
-        List<Fact> decided = cluster.decide();
+        List<MetadataRecord> decided = cluster.decide();
         assertThat(decided).anyMatch(Nominated.class::isInstance);
         cluster.applyLate(decided, 10);
 
@@ -175,7 +175,7 @@ class ControllerTest {
 
     @Test
     void nominatesADrainedNodeIfItHasTheLongestLog() {
-        List<Fact> known = List.of(
+        List<MetadataRecord> known = List.of(
                 new Placed(1, List.of(1, 2, 3)),
                 new NodeCame(1, 1, "", ""),
                 new NodeCame(2, 1, "", ""),
@@ -195,7 +195,7 @@ class ControllerTest {
                             false,
                             "",
                             "",
-                            List.of(new OfReplica(1, 5, 0, 0, better, Copies.UNKNOWN)),
+                            List.of(new OfReplica(1, 5, 0, 0, better, ActualReplicas.UNKNOWN)),
                             ClusterTwin.release(FLOOR),
                             Map.of(),
                             "",
@@ -210,12 +210,12 @@ class ControllerTest {
     /** The nominee was a batch behind when it first asked. A second change would flag what clients have prefetched. */
     @Test
     void aTransferGoesOnThoughItsNomineeOnceFoundABetterCandidate() {
-        List<Fact> known = List.of(
+        List<MetadataRecord> known = List.of(
                 new Placed(1, List.of(1, 2, 3)),
                 new NodeCame(1, 1, "", ""),
                 new NodeCame(2, 1, "", ""),
                 new NodeCame(3, 1, "", ""),
-                new Fact.Leads(1, 5, 1, 100),
+                new MetadataRecord.Leads(1, 5, 1, 100),
                 new Draining(1, true));
         ClusterImage image = ClusterImage.EMPTY.with(known, 1);
         Controller controller = new Controller(0);
@@ -223,7 +223,7 @@ class ControllerTest {
         for (int node = 1; node <= 3; node++) {
             controller.onReport(reportOf(node, node == 1 ? 5 : 0, ClusterImage.NOBODY), 0);
         }
-        List<Fact> transfer = controller.decide(image, 1);
+        List<MetadataRecord> transfer = controller.decide(image, 1);
         assertThat(transfer).contains(new Nominated(List.of(new Nomination(1, 6, 2))));
         image = image.with(transfer, 2);
         controller.onApplied(2);
@@ -236,7 +236,7 @@ class ControllerTest {
     }
 
     private static Report reportOf(int node, long leadingEpoch, int better) {
-        OfReplica replica = new OfReplica(1, 5, leadingEpoch, 100, better, Copies.UNKNOWN);
+        OfReplica replica = new OfReplica(1, 5, leadingEpoch, 100, better, ActualReplicas.UNKNOWN);
         return new Report(
                 node,
                 1,
@@ -435,7 +435,7 @@ class ControllerTest {
 
         Placed first = ReassignmentPlanner.next(cluster.image.with(List.of(new Leaving(1, true)), 0))
                 .get(0);
-        Copies done = new Copies(1_000, first.replicas(), List.of(), 100);
+        ActualReplicas done = new ActualReplicas(1_000, first.replicas(), List.of(), 100);
         assertThat(ReassignmentPlanner.next(image.with(List.of(new Held(first.partition(), done)), 0)))
                 .hasSize(1);
     }
@@ -535,8 +535,8 @@ class ControllerTest {
     void aLevelBelowTheFloorIsRaisedFirstAlsoWithoutAnOfflineNode() {
         ClusterTwin cluster = new ClusterTwin(3, 3);
         cluster.tell(new Upgraded(1));
-        cluster.tell(new Fact.NodeCame(3, 1, "", ""));
-        cluster.tell(new Fact.Runs(3, ClusterTwin.release(1)));
+        cluster.tell(new MetadataRecord.NodeCame(3, 1, "", ""));
+        cluster.tell(new MetadataRecord.Runs(3, ClusterTwin.release(1)));
         cluster.kill(3);
 
         cluster.run(1_000);

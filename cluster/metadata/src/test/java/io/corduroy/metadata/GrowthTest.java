@@ -2,10 +2,10 @@ package io.corduroy.metadata;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.corduroy.metadata.Fact.Grown;
-import io.corduroy.metadata.Fact.Listens;
-import io.corduroy.metadata.Fact.Rebalancing;
-import io.corduroy.metadata.Fact.ReplicationFactor;
+import io.corduroy.metadata.MetadataRecord.Grown;
+import io.corduroy.metadata.MetadataRecord.Listens;
+import io.corduroy.metadata.MetadataRecord.Rebalancing;
+import io.corduroy.metadata.MetadataRecord.ReplicationFactor;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.List;
@@ -82,7 +82,7 @@ class GrowthTest {
         ClusterTwin cluster = running(3, 1);
         cluster.tell(new ReplicationFactor(2));
         cluster.tell(new Rebalancing(true));
-        cluster.tell(new Fact.Placed(1, List.of(1, 3)));
+        cluster.tell(new MetadataRecord.Placed(1, List.of(1, 3)));
         cluster.kill(3);
 
         cluster.run(5_000);
@@ -109,7 +109,7 @@ class GrowthTest {
 
     @Test
     void recordsKeepTheirFormat() {
-        Map.<String, Fact>of(
+        Map.<String, MetadataRecord>of(
                         "16000000070000000100016b0003613a31",
                         new Listens(7, Map.of("k", "a:1")),
                         "17000000030000000400000006",
@@ -119,7 +119,7 @@ class GrowthTest {
                 .forEach((hex, record) -> {
                     ByteBuffer golden = ByteBuffer.wrap(HexFormat.of().parseHex(hex));
                     assertThat(record.encode()).isEqualTo(golden);
-                    assertThat(Fact.decode(golden)).isEqualTo(record);
+                    assertThat(MetadataRecord.decode(golden)).isEqualTo(record);
                 });
     }
 
@@ -144,7 +144,7 @@ class GrowthTest {
                         .encode()),
                 0);
 
-        assertThat(controller.decide(ClusterImage.EMPTY.with(List.of(new Fact.Upgraded(8)), 1), 0))
+        assertThat(controller.decide(ClusterImage.EMPTY.with(List.of(new MetadataRecord.Upgraded(8)), 1), 0))
                 .contains(new Listens(1, addresses));
     }
 }

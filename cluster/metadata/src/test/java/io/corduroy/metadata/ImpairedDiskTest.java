@@ -72,8 +72,8 @@ class ImpairedDiskTest {
     @Test
     void aNomineeGetsMoreTimeWhenRecordsAreSlowToApply() {
         cluster.kill(1);
-        List<Fact> first = cluster.decide();
-        assertThat(first).anyMatch(Fact.Nominated.class::isInstance);
+        List<MetadataRecord> first = cluster.decide();
+        assertThat(first).anyMatch(MetadataRecord.Nominated.class::isInstance);
 
         cluster.applyLate(first, 600);
 

@@ -13,9 +13,9 @@ import io.corduroy.log.ReceivedCopy;
 import io.corduroy.log.sim.SimulatedDisk;
 import io.corduroy.replication.Membership;
 import io.corduroy.replication.PeerMessage;
-import io.corduroy.replication.Promise;
 import io.corduroy.replication.Release;
 import io.corduroy.replication.ReplicaConfig;
+import io.corduroy.replication.StoredVote;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
@@ -52,10 +52,10 @@ class RecoveredClusterTest {
         private final int number;
         private final SimulatedDisk disk;
         private final List<ClusterImage> images = new ArrayList<>();
-        private Promise vote;
+        private StoredVote vote;
         private MetadataReplica replica;
 
-        Member(int number, SimulatedDisk disk, Promise vote) throws IOException {
+        Member(int number, SimulatedDisk disk, StoredVote vote) throws IOException {
             this.number = number;
             this.disk = disk;
             this.vote = vote;
@@ -103,7 +103,7 @@ class RecoveredClusterTest {
         }
 
         @Override
-        public void save(Promise next) {
+        public void save(StoredVote next) {
             vote = next;
             later(() -> replica.onSaved(next, nowMs, nowMs * MS));
         }
@@ -172,9 +172,9 @@ class RecoveredClusterTest {
         }
     }
 
-    private static RestingImage delayed(SimulatedDisk disk) {
+    private static OfflineImage delayed(SimulatedDisk disk) {
         try {
-            return new RestingImage(1, PartitionLog.open(disk.storage(), LOG));
+            return new OfflineImage(1, PartitionLog.open(disk.storage(), LOG));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -185,11 +185,11 @@ class RecoveredClusterTest {
         SimulatedDisk left = new SimulatedDisk(1);
         delayed(left).claim(1, PartitionCounts.of(3), 4711, 0, 0);
         assertThat(delayed(left).image().id()).isEqualTo(4711);
-        Promise vote = delayed(left).claim(1, PartitionCounts.of(3), 99, 1_000, 0);
+        StoredVote vote = delayed(left).claim(1, PartitionCounts.of(3), 99, 1_000, 0);
         Member first = new Member(1, left, vote);
         run(2_000);
 
-        Member second = new Member(2, new SimulatedDisk(2), Promise.first(98));
+        Member second = new Member(2, new SimulatedDisk(2), StoredVote.first(98));
         run(5_000);
 
         assertThat(second.images).isNotEmpty().allMatch(image -> image.id() == 4712);

@@ -3,8 +3,8 @@ package io.corduroy.metadata;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.metadata.ClusterImage.Partition;
-import io.corduroy.metadata.Fact.Leaving;
-import io.corduroy.metadata.Fact.Rebalancing;
+import io.corduroy.metadata.MetadataRecord.Leaving;
+import io.corduroy.metadata.MetadataRecord.Rebalancing;
 import java.util.Random;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -29,15 +29,15 @@ class RelocationPropertyTest {
 
     private static void requireAllReplicas(ClusterImage image) {
         assertThat(image.partitions().values())
-                .allMatch(partition -> partition.replicas().size() == Placement.COPIES)
+                .allMatch(partition -> partition.replicas().size() == ReplicaPlacement.COPIES)
                 .allMatch(partition -> partition.copies().position() == 0
-                        || partition.copies().voters().size() == Placement.COPIES);
+                        || partition.copies().voters().size() == ReplicaPlacement.COPIES);
     }
 
     @Property(tries = 100, shrinking = ShrinkingMode.OFF)
     void noReplicaIsLostAndANodeLeavesWhenEnoughOthersAreOnline(@ForAll @LongRange(min = 0, max = 1L << 40) long seed) {
         Random random = new Random(seed);
-        int last = Placement.COPIES + random.nextInt(3);
+        int last = ReplicaPlacement.COPIES + random.nextInt(3);
         ClusterTwin cluster = new ClusterTwin(last, 1 + random.nextInt(6));
         cluster.run(1_000);
 
@@ -61,7 +61,7 @@ class RelocationPropertyTest {
         cluster.kill(lost);
         cluster.run(1_000);
         cluster.tell(new Leaving(lost, true));
-        while (staying(cluster.image) < Placement.COPIES) {
+        while (staying(cluster.image) < ReplicaPlacement.COPIES) {
             cluster.start(++last);
             cluster.run(1_000);
         }

@@ -2,7 +2,7 @@ package io.corduroy.metadata;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.corduroy.metadata.Fact.Leads;
+import io.corduroy.metadata.MetadataRecord.Leads;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -54,7 +54,7 @@ class ScaleTest {
     @Test
     void keepsLittleOfEachPartition() {
         List<ByteBuffer> kept =
-                cluster.image.records().stream().map(Fact::encode).toList();
+                cluster.image.records().stream().map(MetadataRecord::encode).toList();
         long checkpointBytes = kept.stream().mapToLong(ByteBuffer::remaining).sum();
         List<ClusterImage> images = new ArrayList<>();
 
@@ -71,8 +71,9 @@ class ScaleTest {
     }
 
     private static ClusterImage imageOf(List<ByteBuffer> kept) {
-        List<Fact> records =
-                kept.stream().map(each -> Fact.decode(each.duplicate())).toList();
+        List<MetadataRecord> records = kept.stream()
+                .map(each -> MetadataRecord.decode(each.duplicate()))
+                .toList();
         return ClusterImage.EMPTY.with(records, 1);
     }
 
@@ -90,10 +91,10 @@ class ScaleTest {
         long[] recordNs = new long[ROUNDS];
         long[] quietNs = new long[ROUNDS];
         ByteBuffer record = new Leads(1, 99, 2, 1).encode();
-        List<Fact> decided = new ArrayList<>();
+        List<MetadataRecord> decided = new ArrayList<>();
         for (int round = 0; round < ROUNDS; round++) {
             long begunNs = System.nanoTime();
-            ClusterImage newer = cluster.image.with(List.of(Fact.decode(record.duplicate())), round);
+            ClusterImage newer = cluster.image.with(List.of(MetadataRecord.decode(record.duplicate())), round);
             long appliedNs = System.nanoTime();
             decided.addAll(cluster.decide());
             quietNs[round] = System.nanoTime() - appliedNs;
@@ -104,13 +105,15 @@ class ScaleTest {
             cluster.kill(node);
         }
         long begunNs = System.nanoTime();
-        List<Fact> afterLoss = cluster.decide();
+        List<MetadataRecord> afterLoss = cluster.decide();
         long lossNs = System.nanoTime() - begunNs;
 
         System.out.println(SIZE + median(recordNs) + " µs to fold a fact, " + median(quietNs) + " to decide nothing, "
                 + lossNs / 1_000 + " to decide about the loss of a third");
         assertThat(decided).isEmpty();
-        assertThat(afterLoss).filteredOn(Fact.Nominated.class::isInstance).hasSize(1);
+        assertThat(afterLoss)
+                .filteredOn(MetadataRecord.Nominated.class::isInstance)
+                .hasSize(1);
     }
 
     private static long median(long[] values) {

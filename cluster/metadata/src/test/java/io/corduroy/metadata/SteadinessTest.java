@@ -90,7 +90,7 @@ class SteadinessTest {
     void aNodeOnProbationSucceedsNoLeaderWhileAnotherCan() {
         pause(1);
 
-        cluster.tell(new Fact.Draining(2, true));
+        cluster.tell(new MetadataRecord.Draining(2, true));
         cluster.run(1_000);
 
         assertThat(cluster.loads()).isEqualTo(Map.of(3, 3));

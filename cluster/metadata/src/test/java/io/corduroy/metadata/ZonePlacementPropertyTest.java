@@ -2,7 +2,7 @@ package io.corduroy.metadata;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.corduroy.metadata.Fact.Placed;
+import io.corduroy.metadata.MetadataRecord.Placed;
 import io.corduroy.replication.Membership;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -42,8 +42,8 @@ class ZonePlacementPropertyTest {
             IntStream.range(0, 3 + random.nextInt(8)).forEach(i -> addNode());
             int partitions = 1 + random.nextInt(12);
             Map<Integer, List<Integer>> placed = beginsWithZones
-                    ? Placement.spread(partitions, nodes(), image.zones())
-                    : Placement.spread(partitions, nodes());
+                    ? ReplicaPlacement.spread(partitions, nodes(), image.zones())
+                    : ReplicaPlacement.spread(partitions, nodes());
             placed.forEach((number, replicas) -> apply(new Placed(number, replicas)));
         }
 
@@ -63,41 +63,41 @@ class ZonePlacementPropertyTest {
             return nodes.stream().map(this::zone).filter(zone::equals).count();
         }
 
-        void apply(Fact record) {
+        void apply(MetadataRecord record) {
             image = image.with(List.of(record), image.position() + 1);
             if (record instanceof Placed placed) {
-                apply(new Fact.Held(
-                        placed.partition(), new Copies(image.position(), placed.replicas(), List.of(), 100)));
+                apply(new MetadataRecord.Held(
+                        placed.partition(), new ActualReplicas(image.position(), placed.replicas(), List.of(), 100)));
             }
         }
 
         void addNode() {
             zoneOf.put(++lastNode, NAMES.get(random.nextInt(zoneCount)));
-            apply(new Fact.NodeCame(lastNode, 1, "", ""));
-            apply(new Fact.NodeZone(lastNode, zone(lastNode)));
+            apply(new MetadataRecord.NodeCame(lastNode, 1, "", ""));
+            apply(new MetadataRecord.NodeZone(lastNode, zone(lastNode)));
         }
 
         void removeNode() {
             if (zoneOf.size() > image.replicationFactor()) {
                 int node = anyNode();
-                apply(new Fact.Leaving(node, true));
+                apply(new MetadataRecord.Leaving(node, true));
                 settle();
-                apply(new Fact.NodeLeft(node));
+                apply(new MetadataRecord.NodeLeft(node));
                 zoneOf.remove(node);
             }
         }
 
         void grow() {
-            apply(new Fact.Grown(
+            apply(new MetadataRecord.Grown(
                     image.counts().orElseThrow().withCreated(image.partitions().size() + 2)));
             NewPartitionPlacement.place(image).forEach(this::apply);
         }
 
-        void rebalance(Fact... changes) {
+        void rebalance(MetadataRecord... changes) {
             List.of(changes).forEach(this::apply);
-            apply(new Fact.Rebalancing(true));
+            apply(new MetadataRecord.Rebalancing(true));
             settle();
-            apply(new Fact.Rebalancing(false));
+            apply(new MetadataRecord.Rebalancing(false));
         }
 
         void settle() {
@@ -155,9 +155,9 @@ class ZonePlacementPropertyTest {
                 case 0 -> cluster.grow();
                 case 1 -> cluster.removeNode();
                 case 2 ->
-                    cluster.rebalance(
-                            new Fact.ReplicationFactor(1 + cluster.random.nextInt(Math.min(5, cluster.zoneOf.size()))));
-                case 3 -> cluster.rebalance(new Fact.LeaderZone(cluster.zone(cluster.anyNode())));
+                    cluster.rebalance(new MetadataRecord.ReplicationFactor(
+                            1 + cluster.random.nextInt(Math.min(5, cluster.zoneOf.size()))));
+                case 3 -> cluster.rebalance(new MetadataRecord.LeaderZone(cluster.zone(cluster.anyNode())));
                 default -> {
                     cluster.addNode();
                     cluster.rebalance();
@@ -185,8 +185,8 @@ class ZonePlacementPropertyTest {
 
         cluster.rebalance(cluster.nodes().stream()
                 .filter(node -> cluster.zone(node).equals(down))
-                .map(Fact.NodeWent::new)
-                .toArray(Fact[]::new));
+                .map(MetadataRecord.NodeWent::new)
+                .toArray(MetadataRecord[]::new));
 
         cluster.assertSpread();
     }
@@ -197,7 +197,7 @@ class ZonePlacementPropertyTest {
         String zone = cluster.zone(cluster.anyNode());
         Assume.that(!zone.isEmpty());
 
-        cluster.rebalance(new Fact.LeaderZone(zone));
+        cluster.rebalance(new MetadataRecord.LeaderZone(zone));
         cluster.grow();
 
         assertThat(cluster.assignments())
@@ -210,39 +210,42 @@ class ZonePlacementPropertyTest {
     @Property
     void theMetadataVotersSettleWhereThreeZonesLetThemSurviveAnyLoss(@ForAll long seed) {
         Model cluster = new Model(seed, true);
-        Membership now = new Membership(Placement.voters(cluster.nodes()), List.of());
+        Membership now = new Membership(ReplicaPlacement.voters(cluster.nodes()), List.of());
 
         for (int step = 0; step < 10; step++) {
-            now = now.towards(Placement.ofZero(now, cluster.image), node -> true, ClusterImage.NOBODY)
+            now = now.towards(ReplicaPlacement.ofZero(now, cluster.image), node -> true, ClusterImage.NOBODY)
                     .orElse(now);
         }
 
         List<Integer> voters = now.voters();
-        assertThat(Placement.ofZero(now, cluster.image)).isEqualTo(now);
+        assertThat(ReplicaPlacement.ofZero(now, cluster.image)).isEqualTo(now);
         assertThat(cluster.isEven(voters))
                 .as("%s in %s", voters, cluster.zoneOf)
                 .isTrue();
         assertThat(NAMES.stream().allMatch(zone -> 2 * cluster.count(voters, zone) < voters.size()))
                 .isEqualTo(Set.copyOf(cluster.zoneOf.values()).size() >= 3)
                 .isEqualTo(cluster.image.zones().surviveAnyLoss(voters));
-        cluster.apply(new Fact.NodeWent(cluster.anyNode()));
-        assertThat(Placement.ofZero(now, cluster.image)).as("after a failure").isEqualTo(now);
+        cluster.apply(new MetadataRecord.NodeWent(cluster.anyNode()));
+        assertThat(ReplicaPlacement.ofZero(now, cluster.image))
+                .as("after a failure")
+                .isEqualTo(now);
     }
 
     @Property
     void aNewClusterWithThreeEqualZonesNeedsNoRebalance(
             @ForAll @IntRange(min = 1, max = 4) int zoneSize, @ForAll @IntRange(min = 1, max = 30) int partitions) {
         List<Integer> nodes = IntStream.rangeClosed(1, 3 * zoneSize).boxed().toList();
-        List<Fact> records = new ArrayList<>();
+        List<MetadataRecord> records = new ArrayList<>();
         for (int node : nodes) {
-            records.add(new Fact.NodeCame(node, 1, "", ""));
-            records.add(new Fact.NodeZone(node, NAMES.get((node - 1) / zoneSize)));
+            records.add(new MetadataRecord.NodeCame(node, 1, "", ""));
+            records.add(new MetadataRecord.NodeZone(node, NAMES.get((node - 1) / zoneSize)));
         }
 
-        Placement.spread(partitions, nodes, ClusterImage.EMPTY.with(records, 1).zones())
+        ReplicaPlacement.spread(
+                        partitions, nodes, ClusterImage.EMPTY.with(records, 1).zones())
                 .forEach((number, replicas) -> {
                     records.add(new Placed(number, replicas));
-                    records.add(new Fact.Held(number, new Copies(1, replicas, List.of(), 100)));
+                    records.add(new MetadataRecord.Held(number, new ActualReplicas(1, replicas, List.of(), 100)));
                 });
 
         assertThat(ClusterImage.EMPTY.with(records, 1)).matches(ClusterImage::isBalanced);

@@ -2,8 +2,8 @@ package io.corduroy.metadata;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.corduroy.metadata.Fact.LeaderZone;
-import io.corduroy.metadata.Fact.NodeZone;
+import io.corduroy.metadata.MetadataRecord.LeaderZone;
+import io.corduroy.metadata.MetadataRecord.NodeZone;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -34,9 +34,9 @@ class ZonesTest {
                 7, 9, false, "", "", List.of(), ClusterTwin.release(3), Map.of(), "eu-1", DiskCondition.HEALTHY, true);
 
         assertThat(new NodeZone(7, "eu-1").encode()).isEqualTo(golden("NodeZone"));
-        assertThat(Fact.decode(golden("NodeZone"))).isEqualTo(new NodeZone(7, "eu-1"));
+        assertThat(MetadataRecord.decode(golden("NodeZone"))).isEqualTo(new NodeZone(7, "eu-1"));
         assertThat(new LeaderZone("eu-1").encode()).isEqualTo(golden("LeaderZone"));
-        assertThat(Fact.decode(golden("LeaderZone"))).isEqualTo(new LeaderZone("eu-1"));
+        assertThat(MetadataRecord.decode(golden("LeaderZone"))).isEqualTo(new LeaderZone("eu-1"));
         assertThat(report.encode()).isEqualTo(golden("Report-zone"));
         assertThat(Report.decode(golden("Report-zone"))).isEqualTo(report);
     }
@@ -49,7 +49,7 @@ class ZonesTest {
         cluster.zones.remove(2);
         cluster.kill(3);
         cluster.tell(new LeaderZone("b"));
-        cluster.tell(new Fact.Leaving(6, true));
+        cluster.tell(new MetadataRecord.Leaving(6, true));
         cluster.run(5_000);
 
         assertThat(cluster.image.zones()).isEqualTo(new Zones(Map.of(1, "d", 3, "b", 4, "b", 5, "c"), "b"));
@@ -60,7 +60,7 @@ class ZonesTest {
     void leadersLeaveTheLeaderZoneOnlyWhileItIsDown() {
         startInZones();
         cluster.tell(new LeaderZone("b"));
-        cluster.tell(new Fact.Rebalancing(true));
+        cluster.tell(new MetadataRecord.Rebalancing(true));
         cluster.run(12_000);
         assertThat(cluster.loads()).isEqualTo(Map.of(3, 3, 4, 3));
 
@@ -77,7 +77,7 @@ class ZonesTest {
     void aFailoverPrefersAnotherReplicaInTheLeaderZone() {
         startInZones();
         cluster.tell(new LeaderZone("a"));
-        cluster.tell(new Fact.Placed(1, List.of(1, 3, 2)));
+        cluster.tell(new MetadataRecord.Placed(1, List.of(1, 3, 2)));
 
         cluster.kill(1);
         cluster.run(2_000);

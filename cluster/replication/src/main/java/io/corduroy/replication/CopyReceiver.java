@@ -3,7 +3,7 @@ package io.corduroy.replication;
 import io.corduroy.log.CopiedFile;
 import io.corduroy.log.ReceivedCopy;
 import io.corduroy.replication.PeerMessage.CopyOffer;
-import io.corduroy.replication.PeerMessage.CopyPiece;
+import io.corduroy.replication.PeerMessage.CopyPart;
 import io.corduroy.replication.PeerMessage.CopyRequest;
 import java.io.IOException;
 import java.util.LinkedHashMap;
@@ -176,7 +176,7 @@ final class CopyReceiver {
 
     // Writing
 
-    void onChunk(CopyPiece message, long nowNs) {
+    void onChunk(CopyPart message, long nowNs) {
         Chunk chunk =
                 new Chunk(message.file(), message.offset(), message.bytes().remaining());
         ReceivedCopy to = received;
@@ -193,7 +193,7 @@ final class CopyReceiver {
         askForMore(nowNs);
     }
 
-    private Runnable write(ReceivedCopy to, Chunk chunk, CopyPiece message) {
+    private Runnable write(ReceivedCopy to, Chunk chunk, CopyPart message) {
         try {
             to.write(chunk.file, chunk.offset, message.bytes());
             return () -> {

@@ -3,7 +3,7 @@ package io.corduroy.replication;
 import io.corduroy.log.CopiedFile;
 import io.corduroy.log.LogCopy;
 import io.corduroy.replication.PeerMessage.CopyOffer;
-import io.corduroy.replication.PeerMessage.CopyPiece;
+import io.corduroy.replication.PeerMessage.CopyPart;
 import io.corduroy.replication.PeerMessage.CopyRequest;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -131,7 +131,7 @@ final class CopySender {
                 offer.reads--;
                 offer.sentBytes += bytes.remaining();
                 if (offers.get(node) == offer) { // otherwise the file may have been recycled
-                    outbox.send(node, new CopyPiece(epoch, offer.number, request.file(), request.offset(), bytes));
+                    outbox.send(node, new CopyPart(epoch, offer.number, request.file(), request.offset(), bytes));
                 }
             };
         } catch (IOException | IndexOutOfBoundsException e) {

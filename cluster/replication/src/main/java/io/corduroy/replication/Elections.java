@@ -20,8 +20,8 @@ final class Elections {
     private final ReplicaLog copy;
     private final ReplicaOutbox outbox;
 
-    private Promise vote;
-    private Promise saved;
+    private StoredVote vote;
+    private StoredVote saved;
     private @Nullable Election candidacy;
     private @Nullable LostTail lostTail;
 
@@ -49,7 +49,7 @@ final class Elections {
             SafetyRules rules,
             ReplicaLog copy,
             ReplicaOutbox outbox,
-            Promise saved,
+            StoredVote saved,
             Optional<CutMarker> cutMarker,
             long nowNs) {
         this.replica = replica;
@@ -84,13 +84,13 @@ final class Elections {
         return rules.isSaved(vote, saved);
     }
 
-    private void vote(Promise next) {
+    private void vote(StoredVote next) {
         vote = next;
         voteDue = null;
         outbox.save(next);
     }
 
-    void onSaved(Promise done, long nowNs) {
+    void onSaved(StoredVote done, long nowNs) {
         saved = done;
         if (!isSaved()) {
             return;

@@ -58,7 +58,7 @@ final class FollowerState {
         }
         long equal = copy.take(request.batches(), position, committed);
         provenPosition = Math.max(provenPosition, equal);
-        copy.onFsyncedEverywhere(request.forcedPosition(), Long.MAX_VALUE);
+        copy.onFsyncedEverywhere(request.fsyncedPosition(), Long.MAX_VALUE);
         awaitsRoom = (awaitsRoom || equal < request.endPosition()) && !copy.isOpen();
         if (awaitsRoom) {
             return rejection(request, equal); // also of a probe, which would bring another window to drop

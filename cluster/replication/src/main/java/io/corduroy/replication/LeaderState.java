@@ -363,7 +363,7 @@ final class LeaderState {
         }
         peer.respondedSentNs = Math.max(peer.respondedSentNs, response.sentNs());
         peer.onAcknowledged(response.matchPosition());
-        peer.fsyncedPosition = Math.max(peer.fsyncedPosition, response.forcedPosition());
+        peer.fsyncedPosition = Math.max(peer.fsyncedPosition, response.fsyncedPosition());
         if (offers.isCopying(peer)) {
             commit();
             return;

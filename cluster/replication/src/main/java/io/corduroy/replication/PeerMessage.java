@@ -72,7 +72,7 @@ public sealed interface PeerMessage {
      * @param previousEpoch epoch at that position
      * @param batches consecutive batches, possibly none
      * @param commitPosition the leader's commit position
-     * @param forcedPosition position up to which every replica has fsynced
+     * @param fsyncedPosition position up to which every replica has fsynced
      * @param sentNs the leader's clock, echoed in the response
      */
     record AppendRequest(
@@ -81,7 +81,7 @@ public sealed interface PeerMessage {
             long previousEpoch,
             List<RecordBatch> batches,
             long commitPosition,
-            long forcedPosition,
+            long fsyncedPosition,
             long sentNs)
             implements PeerMessage {
         public AppendRequest {
@@ -103,7 +103,7 @@ public sealed interface PeerMessage {
      *     {@code tryPosition} say where to retry
      * @param matchPosition position up to which this leader's requests have proven the logs equal and the follower
      *     acknowledges them; never just the end of its log
-     * @param forcedPosition the fsynced part of that; lower if the follower acknowledges before fsync
+     * @param fsyncedPosition the fsynced part of that; lower if the follower acknowledges before fsync
      * @param tryEpoch the highest epoch in the follower's log that is not above the request's {@code previousEpoch}
      * @param tryPosition where that epoch ends in the follower's log. If the logs match: where its reserve ends if its disk
      *     is full, else 0
@@ -114,7 +114,7 @@ public sealed interface PeerMessage {
             long epoch,
             boolean matches,
             long matchPosition,
-            long forcedPosition,
+            long fsyncedPosition,
             long tryEpoch,
             long tryPosition,
             long sentNs,
@@ -137,7 +137,7 @@ public sealed interface PeerMessage {
     record CopyRequest(long epoch, long copy, int file, long offset, int lengthBytes) implements PeerMessage {}
 
     /** The response to a {@link CopyRequest}. */
-    record CopyPiece(long epoch, long copy, int file, long offset, ByteBuffer bytes) implements PeerMessage {}
+    record CopyPart(long epoch, long copy, int file, long offset, ByteBuffer bytes) implements PeerMessage {}
 
     /** Transfers leadership: the leader has stepped down, and the receiver has its whole log and should lead. */
     record TakeOver(long epoch) implements PeerMessage {}

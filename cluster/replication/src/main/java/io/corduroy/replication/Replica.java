@@ -6,7 +6,7 @@ import io.corduroy.log.ReceivedCopy;
 import io.corduroy.replication.PeerMessage.AppendAnswer;
 import io.corduroy.replication.PeerMessage.AppendRequest;
 import io.corduroy.replication.PeerMessage.CopyOffer;
-import io.corduroy.replication.PeerMessage.CopyPiece;
+import io.corduroy.replication.PeerMessage.CopyPart;
 import io.corduroy.replication.PeerMessage.CopyRequest;
 import io.corduroy.replication.PeerMessage.TailReport;
 import io.corduroy.replication.PeerMessage.TakeOver;
@@ -55,14 +55,14 @@ public final class Replica {
      *
      * @param log recovered and inspected but not replayed, because only a leader knows what is committed
      * @param history the history of the whole log
-     * @param saved the durable vote record; on an empty disk, a saved {@link Promise#first}
+     * @param saved the durable vote record; on an empty disk, a saved {@link StoredVote#first}
      */
     public Replica(
             int self,
             ReplicaConfig config,
             PartitionLog log,
             LogHistory history,
-            Promise saved,
+            StoredVote saved,
             ReplicaOutbox outbox,
             long nowNs) {
         this(self, config, new SafetyRules(), log, history, saved, outbox, nowNs);
@@ -74,7 +74,7 @@ public final class Replica {
             SafetyRules rules,
             PartitionLog log,
             LogHistory history,
-            Promise saved,
+            StoredVote saved,
             ReplicaOutbox outbox,
             long nowNs) {
         this.self = self;
@@ -271,7 +271,7 @@ public final class Replica {
     }
 
     /** Handles a vote record that has become durable. */
-    public void onSaved(Promise done, long nowNs) {
+    public void onSaved(StoredVote done, long nowNs) {
         elections.onSaved(done, nowNs);
         if (!elections.isSaved()) {
             return;
@@ -369,7 +369,7 @@ public final class Replica {
             onCopyOffer(from, offer, nowNs);
         } else if (message instanceof CopyRequest request && leadership != null) {
             leadership.onCopyRequest(from, request, nowNs);
-        } else if (message instanceof CopyPiece chunk && fetching != null) {
+        } else if (message instanceof CopyPart chunk && fetching != null) {
             fetching.onChunk(chunk, nowNs);
         }
     }

@@ -10,7 +10,7 @@ package io.corduroy.replication;
  * @param maxAppendBytes size limit of an append request, which holds at least one batch
  * @param keepBytes how much of the log is retained for a lagging replica; one that lags more gets a full copy
  * @param copyBytesPerSecond rate limit for full copies, shared by the replicas of one node
- * @param vouchesForWritten whether the replica acknowledges batches before fsync; this may differ between nodes. Such a
+ * @param acknowledgesWritten whether the replica acknowledges batches before fsync; this may differ between nodes. Such a
  *     replica must take a new disk ID after a power loss
  * @param tuning the thresholds, which only tests change
  */
@@ -21,7 +21,7 @@ public record ReplicaConfig(
         int maxAppendBytes,
         long keepBytes,
         long copyBytesPerSecond,
-        boolean vouchesForWritten,
+        boolean acknowledgesWritten,
         ReplicaTuning tuning) {
 
     /** @throws IllegalArgumentException if two settings conflict */
@@ -66,7 +66,7 @@ public record ReplicaConfig(
     /** These settings with another retention and copy rate for lagging replicas. */
     public ReplicaConfig withCopying(long keep, long bytesPerSecond) {
         return new ReplicaConfig(
-                leaseNs, heartbeatNs, windowBytes, maxAppendBytes, keep, bytesPerSecond, vouchesForWritten, tuning);
+                leaseNs, heartbeatNs, windowBytes, maxAppendBytes, keep, bytesPerSecond, acknowledgesWritten, tuning);
     }
 
     /** These settings for a replica that acknowledges before fsync. */

@@ -50,12 +50,12 @@ final class ReplicaLog {
 
     /** The position that this replica may acknowledge: fsynced or, if so configured, written. */
     long durablePosition() {
-        return config.vouchesForWritten() ? log.writtenPosition() : log.forcedPosition();
+        return config.acknowledgesWritten() ? log.writtenPosition() : log.fsyncedPosition();
     }
 
     /** The fsynced position. */
     long fsyncedPosition() {
-        return log.forcedPosition();
+        return log.fsyncedPosition();
     }
 
     // As a follower
@@ -132,7 +132,7 @@ final class ReplicaLog {
     /** Appends a membership in a separate batch. It takes effect immediately. */
     void append(Membership membership) {
         log.sealForRead();
-        log.append(history.lastTimestampMs(), membership.encode(), Durability.FORCED);
+        log.append(history.lastTimestampMs(), membership.encode(), Durability.FSYNCED);
         log.sealForRead();
         indexSealedBatches();
     }
@@ -203,7 +203,7 @@ final class ReplicaLog {
      * @param copiedTo the log after this position is always retained, for followers that are copying
      */
     void onFsyncedEverywhere(long position, long copiedTo) {
-        log.onForcedElsewhere(position);
+        log.onFsyncedElsewhere(position);
         long missed = isFull() || log.isShortOfSpace()
                 ? endPosition()
                 : Math.max(position, endPosition() - config.keepBytes());

@@ -15,7 +15,7 @@ public interface ReplicaOutbox {
     void send(int node, PeerMessage message);
 
     /** Replaces and fsyncs the vote record, then calls {@link Replica#onSaved}. Saves complete in order. */
-    void save(Promise vote);
+    void save(StoredVote vote);
 
     /** Runs a read for a lagging follower, completes it in the log, then calls {@link Replica#onRead}. */
     void read(ReadTask task);

@@ -7,7 +7,7 @@ package io.corduroy.replication;
 class SafetyRules {
 
     /** A replica votes for at most one candidate per epoch (section 3.4). */
-    boolean mayVote(Promise given, long epoch, long to) {
+    boolean mayVote(StoredVote given, long epoch, long to) {
         return epoch > given.epoch() || (epoch == given.epoch() && to == given.to());
     }
 
@@ -37,7 +37,7 @@ class SafetyRules {
     }
 
     /** A vote is durable before it is sent (Fig. 3.1, "persistent state"). */
-    boolean isSaved(Promise given, Promise saved) {
+    boolean isSaved(StoredVote given, StoredVote saved) {
         return given.equals(saved);
     }
 

@@ -28,7 +28,7 @@ class LogHistoryTest {
     /** Returns the position behind it. */
     private long append(ByteBuffer record) throws IOException {
         long position = log.endPosition();
-        log.append(1_700_000_000_000L, record, Durability.FORCED);
+        log.append(1_700_000_000_000L, record, Durability.FSYNCED);
         log.onFlushed(Objects.requireNonNull(log.takeFlush()).run());
         RecordBatch batch = Objects.requireNonNull(log.cached(position));
         history.add(batch);

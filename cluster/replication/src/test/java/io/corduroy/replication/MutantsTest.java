@@ -18,7 +18,7 @@ class MutantsTest {
         return List.of(
                 new Mutant("two promises in an epoch", 70, new SafetyRules() {
                     @Override
-                    boolean mayVote(Promise given, long epoch, long to) {
+                    boolean mayVote(StoredVote given, long epoch, long to) {
                         return epoch >= given.epoch();
                     }
                 }),
@@ -36,7 +36,7 @@ class MutantsTest {
                 }),
                 new Mutant("promises that a crash takes back", 338, new SafetyRules() {
                     @Override
-                    boolean isSaved(Promise given, Promise saved) {
+                    boolean isSaved(StoredVote given, StoredVote saved) {
                         return true;
                     }
                 }),

@@ -51,7 +51,7 @@ final class PossibleEvents {
         }
         clock(node);
         if (bound.isFragile(node)) {
-            add(node, Kind.DISK, "has saved a promise", lone -> lone.finish(Promise.class));
+            add(node, Kind.DISK, "has saved a promise", lone -> lone.finish(StoredVote.class));
             add(node, Kind.DISK, "has flushed its log", lone -> lone.finish(FlushTask.class));
             add(node, Kind.DISK, "has read from its log", lone -> lone.finish(ReadTask.class));
             add(node, Kind.POWER_CUT, "loses its power and starts again", LoneNode::cutPower);

@@ -311,7 +311,7 @@ final class SimulatedCluster implements NodeEnvironment {
     void crash(SimulatedNode node, long pauseNs) {
         if (node.isUp() && !calm) {
             boolean powerCut = random.nextBoolean();
-            if (!powerCut || !config.vouchesForWritten()) {
+            if (!powerCut || !config.acknowledgesWritten()) {
                 node.stop(powerCut);
             } else if (canSpare(node)) {
                 node.losePower();

@@ -42,7 +42,7 @@ final class SimulatedNode implements ReplicaOutbox {
     private SimulatedDisk disk;
     private final Membership first;
 
-    private Promise durableVote;
+    private StoredVote durableVote;
     private boolean hasLostDisk;
     private int readCount;
     private long savedByNs;
@@ -63,7 +63,7 @@ final class SimulatedNode implements ReplicaOutbox {
         this.cluster = cluster;
         this.first = first;
         disk = new SimulatedDisk(seed);
-        durableVote = Promise.first(seed);
+        durableVote = StoredVote.first(seed);
     }
 
     // Life
@@ -155,7 +155,7 @@ final class SimulatedNode implements ReplicaOutbox {
         stop(true);
         long seed = cluster.newDisk(number);
         disk = new SimulatedDisk(seed);
-        durableVote = Promise.first(seed);
+        durableVote = StoredVote.first(seed);
         hasLostDisk = true;
     }
 
@@ -167,7 +167,7 @@ final class SimulatedNode implements ReplicaOutbox {
     /** Loses unsynced writes that the node has acknowledged, so it returns with a new disk ID. */
     void losePower() {
         stop(true);
-        durableVote = new Promise(cluster.newDisk(number), durableVote.epoch(), 0);
+        durableVote = new StoredVote(cluster.newDisk(number), durableVote.epoch(), 0);
         hasLostDisk = true;
     }
 
@@ -251,7 +251,7 @@ final class SimulatedNode implements ReplicaOutbox {
     void append(String text, int bytes) {
         if (isUp() && replica().isServing(clockNs()) && log().admission() == Admission.OPEN) {
             ByteBuffer head = ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8));
-            Durability durability = cluster.config().vouchesForWritten() ? Durability.WRITTEN : Durability.FORCED;
+            Durability durability = cluster.config().acknowledgesWritten() ? Durability.WRITTEN : Durability.FSYNCED;
             log().append(cluster.nowNs() / 1_000_000, head, ByteBuffer.allocate(bytes), durability);
             settle();
         }
@@ -261,8 +261,8 @@ final class SimulatedNode implements ReplicaOutbox {
         if (!isUp()) {
             return; // its log is being replaced
         }
-        boolean fsyncDue = cluster.config().vouchesForWritten() && ++flushes % FLUSHES_PER_FSYNC == 0;
-        FlushTask task = fsyncDue ? log().takeForcedFlush() : log().takeFlush();
+        boolean fsyncDue = cluster.config().acknowledgesWritten() && ++flushes % FLUSHES_PER_FSYNC == 0;
+        FlushTask task = fsyncDue ? log().takeFsyncFlush() : log().takeFlush();
         replica().onAppended(clockNs());
         if (task != null) {
             runLater(task);
@@ -384,7 +384,7 @@ final class SimulatedNode implements ReplicaOutbox {
     }
 
     @Override
-    public void save(Promise vote) {
+    public void save(StoredVote vote) {
         savedByNs = Math.max(savedByNs + 1, cluster.nowNs() + diskDelayNs()); // one after the other
         later(savedByNs - cluster.nowNs(), vote, () -> {
             durableVote = vote;
@@ -448,7 +448,7 @@ final class SimulatedNode implements ReplicaOutbox {
     /** What a power cut would leave of it. */
     List<RecordBatch> durableBatches() {
         return batches().stream()
-                .filter(batch -> batch.endPosition() <= log().forcedPosition())
+                .filter(batch -> batch.endPosition() <= log().fsyncedPosition())
                 .toList();
     }
 

@@ -26,7 +26,7 @@ public record CloseReason(Kind kind, String text) {
         /** TLS could not be agreed: certificates, names, versions, or the peer does not speak TLS. */
         TLS_FAILED,
         /** The peer did not prove that it knows the shared secret. */
-        STRANGER,
+        UNAUTHENTICATED,
         /** The peer did not finish the handshake in time. */
         HANDSHAKE_TIMEOUT,
         /** The peer was silent for longer than allowed. */

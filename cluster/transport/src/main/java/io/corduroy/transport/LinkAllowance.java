@@ -3,7 +3,7 @@ package io.corduroy.transport;
 import io.corduroy.transport.budget.BufferBudget;
 import io.corduroy.transport.budget.InputBudget;
 import io.corduroy.transport.loop.Cancellable;
-import io.corduroy.transport.loop.InputShares;
+import io.corduroy.transport.loop.InputAllowances;
 import io.corduroy.transport.loop.InputTurn;
 import io.corduroy.transport.loop.NettyLoop;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +37,7 @@ final class LinkAllowance {
     private final TcpSender<?> sender;
     private final long maxQueuedBytes;
     private final Owner owner;
-    private final InputShares share;
+    private final InputAllowances share;
 
     private InputBudget.@Nullable Reservation reservation;
     private @Nullable Cancellable inputTimer;
@@ -53,7 +53,7 @@ final class LinkAllowance {
         this.sender = sender;
         this.maxQueuedBytes = maxQueuedBytes;
         this.owner = owner;
-        this.share = loop.inputShares(() -> {
+        this.share = loop.inputAllowances(() -> {
             owner.onPeerActive();
             owner.readHeld();
         });

@@ -1,6 +1,7 @@
 package io.corduroy.transport;
 
 import io.corduroy.transport.codec.MalformedFrameException;
+import io.corduroy.transport.loop.ErrorText;
 import io.corduroy.transport.loop.NettyLoop;
 import io.corduroy.transport.secret.SecretHandler;
 import io.netty.buffer.ByteBuf;
@@ -80,7 +81,7 @@ final class SocketEvents extends ChannelInboundHandlerAdapter {
                 }
             });
         } catch (MalformedFrameException e) {
-            link.evict(TcpErrors.messageOf(e));
+            link.evict(ErrorText.of(e));
         }
     }
 

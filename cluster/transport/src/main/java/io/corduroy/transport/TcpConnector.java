@@ -1,6 +1,7 @@
 package io.corduroy.transport;
 
 import io.corduroy.transport.CloseReason.Kind;
+import io.corduroy.transport.loop.ErrorText;
 import io.corduroy.transport.loop.JdkChannel;
 import io.corduroy.transport.loop.Log;
 import io.corduroy.transport.loop.NettyLoop;
@@ -123,6 +124,6 @@ final class TcpConnector {
     private static String describe(Throwable cause, InetSocketAddress address) {
         return cause instanceof ConnectTimeoutException
                 ? "no response from " + TcpErrors.text(address) + " in time"
-                : TcpErrors.messageOf(cause);
+                : ErrorText.of(cause);
     }
 }

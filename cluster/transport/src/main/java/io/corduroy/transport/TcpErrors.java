@@ -1,7 +1,8 @@
 package io.corduroy.transport;
 
 import io.corduroy.transport.CloseReason.Kind;
-import io.corduroy.transport.secret.StrangerException;
+import io.corduroy.transport.loop.ErrorText;
+import io.corduroy.transport.secret.UnauthenticatedPeerException;
 import io.corduroy.transport.tls.TlsOptions;
 import io.netty.handler.codec.DecoderException;
 import io.netty.handler.ssl.NotSslRecordException;
@@ -20,9 +21,6 @@ import org.jspecify.annotations.Nullable;
 /** Translates Netty and JDK exceptions into close reasons and readable messages. */
 public final class TcpErrors {
 
-    private static final Pattern SYSTEM_CALL =
-            Pattern.compile("^\\w+\\(\\.\\.\\) failed(?: with error\\(-?\\d+\\))?: ");
-
     private static final Pattern CERTIFICATE_ALERT =
             Pattern.compile("Received fatal alert: (\\w*certificate\\w*|unknown_ca)");
 
@@ -30,31 +28,31 @@ public final class TcpErrors {
 
     static CloseReason reasonOf(@Nullable Throwable thrown) {
         Throwable cause = thrown instanceof DecoderException && thrown.getCause() != null ? thrown.getCause() : thrown;
-        if (cause instanceof StrangerException) {
-            return new CloseReason(Kind.STRANGER, messageOf(cause));
+        if (cause instanceof UnauthenticatedPeerException) {
+            return new CloseReason(Kind.UNAUTHENTICATED, ErrorText.of(cause));
         }
         if (cause instanceof SslHandshakeTimeoutException) {
-            return new CloseReason(Kind.HANDSHAKE_TIMEOUT, "TLS " + messageOf(cause));
+            return new CloseReason(Kind.HANDSHAKE_TIMEOUT, "TLS " + ErrorText.of(cause));
         }
         if (cause instanceof NotSslRecordException) {
             return new CloseReason(Kind.TLS_FAILED, "expected TLS, but the peer sent plaintext");
         }
-        if (cause instanceof SSLException && messageOf(cause).contains("Empty client certificate chain")) {
+        if (cause instanceof SSLException && ErrorText.of(cause).contains("Empty client certificate chain")) {
             return new CloseReason(
                     Kind.TLS_FAILED,
                     "the peer sent no client certificate from a trusted CA, and this port requires one");
         }
         if (cause instanceof SSLException && isAboutCertificate(cause)) {
-            return new CloseReason(Kind.TLS_FAILED, "the peer's certificate is not trusted: " + messageOf(cause));
+            return new CloseReason(Kind.TLS_FAILED, "the peer's certificate is not trusted: " + ErrorText.of(cause));
         }
         if (cause instanceof SSLException) {
-            return new CloseReason(Kind.TLS_FAILED, "TLS handshake failed: " + messageOf(cause));
+            return new CloseReason(Kind.TLS_FAILED, "TLS handshake failed: " + ErrorText.of(cause));
         }
         if (cause instanceof ClosedChannelException) {
             return new CloseReason(Kind.PEER, "the peer closed the link during a write");
         }
         if (cause instanceof IOException) {
-            return new CloseReason(Kind.IO_ERROR, "the connection failed: " + messageOf(cause));
+            return new CloseReason(Kind.IO_ERROR, "the connection failed: " + ErrorText.of(cause));
         }
         return new CloseReason(Kind.HANDLER_ERROR, "the transport failed: " + cause);
     }
@@ -79,23 +77,6 @@ public final class TcpErrors {
             }
         }
         return false;
-    }
-
-    /** An exception's message, with its cause's where that one says more, as TLS exceptions' do. */
-    public static String messageOf(Throwable thrown) {
-        String message =
-                withoutCall(thrown.getMessage() == null ? thrown.getClass().getSimpleName() : thrown.getMessage());
-        Throwable root = thrown;
-        while (root.getCause() != null) {
-            root = root.getCause();
-        }
-        String rootMessage = root.getMessage() == null ? "" : withoutCall(root.getMessage());
-        return message.contains(rootMessage) ? message : message + ": " + rootMessage;
-    }
-
-    /** epoll's messages begin with the name of the call that failed and its number. */
-    private static String withoutCall(String message) {
-        return SYSTEM_CALL.matcher(message).replaceFirst("");
     }
 
     /** {@code 10.0.0.7:9750}, {@code [::1]:9750}, {@code broker.example:9750}. */

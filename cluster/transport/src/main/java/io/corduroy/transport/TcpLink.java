@@ -40,7 +40,7 @@ final class TcpLink<F> implements Link<F>, NettyLoop.OwnedLink, TcpSender.Listen
 
     private static final Log LOG = Log.of(TcpLink.class);
 
-    private static final Set<Kind> REFUSALS = Set.of(Kind.TLS_FAILED, Kind.STRANGER, Kind.HANDSHAKE_TIMEOUT);
+    private static final Set<Kind> REFUSALS = Set.of(Kind.TLS_FAILED, Kind.UNAUTHENTICATED, Kind.HANDSHAKE_TIMEOUT);
 
     private enum State {
         OPENING,

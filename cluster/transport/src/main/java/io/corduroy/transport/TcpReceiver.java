@@ -2,6 +2,7 @@ package io.corduroy.transport;
 
 import io.corduroy.transport.codec.FrameCodec;
 import io.corduroy.transport.codec.MalformedFrameException;
+import io.corduroy.transport.loop.ErrorText;
 import io.corduroy.transport.loop.InputTurn;
 import io.corduroy.transport.loop.Log;
 import io.netty.buffer.ByteBuf;
@@ -159,7 +160,7 @@ final class TcpReceiver<F> {
                 int oversized = splitter.oversizedBytes();
                 frame = oversized == 0 ? codec.decode(bytes) : codec.decodeOversized(bytes, oversized);
             } catch (MalformedFrameException e) {
-                onMalformed.accept(TcpErrors.messageOf(e));
+                onMalformed.accept(ErrorText.of(e));
                 return true;
             } catch (RuntimeException e) { // a buffer that ends too early, a bad enum: hostile or broken, not our state
                 LOG.debug("the decoder failed", e);

@@ -2,6 +2,7 @@ package io.corduroy.transport;
 
 import io.corduroy.transport.budget.BufferBudget;
 import io.corduroy.transport.codec.FrameCodec;
+import io.corduroy.transport.loop.ErrorText;
 import io.corduroy.transport.loop.Loop;
 import io.corduroy.transport.loop.Loops;
 import io.corduroy.transport.loop.NettyLoop;
@@ -128,8 +129,7 @@ public final class TcpTransport<F> {
                 .awaitUninterruptibly();
         if (!bound.isSuccess()) {
             throw new IOException(
-                    "cannot listen on " + TcpErrors.text(address) + ": " + TcpErrors.messageOf(bound.cause()),
-                    bound.cause());
+                    "cannot listen on " + TcpErrors.text(address) + ": " + ErrorText.of(bound.cause()), bound.cause());
         }
         return new TcpListener(bound.channel(), loops);
     }

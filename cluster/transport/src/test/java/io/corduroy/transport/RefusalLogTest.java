@@ -17,7 +17,7 @@ class RefusalLogTest {
                 .count();
 
         assertThat(lines).isEqualTo(RefusalLog.LINES_PER_WINDOW);
-        assertThat(log.admit(Kind.STRANGER, 1_000)).hasValue(0);
+        assertThat(log.admit(Kind.UNAUTHENTICATED, 1_000)).hasValue(0);
         assertThat(log.admit(Kind.TLS_FAILED, RefusalLog.WINDOW_NS)).hasValue(1_000 - lines);
         assertThat(log.admit(Kind.TLS_FAILED, RefusalLog.WINDOW_NS)).hasValue(0);
     }

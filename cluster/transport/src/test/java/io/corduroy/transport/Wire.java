@@ -33,7 +33,8 @@ public enum Wire {
         void close();
     }
 
-    public Road listen(Loops loops, LinkOptions options, Function<Link<Note>, LinkHandler<Note>> acceptor) throws Exception {
+    public Road listen(Loops loops, LinkOptions options, Function<Link<Note>, LinkHandler<Note>> acceptor)
+            throws Exception {
         FrameCodec<Note> codec = new Note.Codec(16 * 1024 * 1024);
         return switch (this) {
             case TCP -> tcp(loops, new TcpTransport<>(codec, options), acceptor);

@@ -54,7 +54,7 @@ public record BrokerConfig(
     /** The default settings, which match {@link LogConfig#durable()}. */
     public static BrokerConfig defaults() {
         return new BrokerConfig(
-                Durability.FORCED,
+                Durability.FSYNCED,
                 true,
                 (4 << 20) - (64 << 10),
                 4L << 30,

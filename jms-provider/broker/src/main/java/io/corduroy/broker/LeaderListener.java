@@ -2,28 +2,29 @@ package io.corduroy.broker;
 
 import io.corduroy.broker.delivery.Consumer;
 import io.corduroy.broker.delivery.Dispatcher;
-import io.corduroy.broker.delivery.Holder;
+import io.corduroy.broker.delivery.MessageHolder;
 import io.corduroy.broker.delivery.SubscriptionDelivery;
 import io.corduroy.broker.delivery.UndecidedSession;
-import io.corduroy.broker.send.Sends;
-import io.corduroy.broker.state.client.Producer;
+import io.corduroy.broker.send.SendHandler;
+import io.corduroy.broker.state.client.ProducerSequences;
 import io.corduroy.broker.state.destination.Subscription;
 import io.corduroy.broker.state.message.StateListener;
 import io.corduroy.broker.state.transaction.Transaction;
-import io.corduroy.broker.timer.Redelivery;
-import io.corduroy.broker.transaction.Transactions;
+import io.corduroy.broker.timer.RedeliveryHandler;
+import io.corduroy.broker.transaction.TransactionHandler;
 
 /** Forwards applied state changes to the leader's send, transaction and delivery components. */
-record LeaderListener(Sends sends, Transactions transactions, Redelivery redelivery, Dispatcher dispatcher)
+record LeaderListener(
+        SendHandler sends, TransactionHandler transactions, RedeliveryHandler redelivery, Dispatcher dispatcher)
         implements StateListener {
 
     @Override
-    public void onSendApplied(Producer producer, long sequence) {
+    public void onSendApplied(ProducerSequences producer, long sequence) {
         sends.onApplied(producer, sequence);
     }
 
     @Override
-    public void onPieceApplied(Producer producer, long sequence, int chunk) {
+    public void onChunkApplied(ProducerSequences producer, long sequence, int chunk) {
         sends.onChunkApplied(producer, sequence, chunk);
     }
 
@@ -38,14 +39,14 @@ record LeaderListener(Sends sends, Transactions transactions, Redelivery redeliv
     }
 
     @Override
-    public void onResting(Subscription subscription, int lane, long sequence, long dueMs) {
+    public void onRedeliveryDelayed(Subscription subscription, int lane, long sequence, long dueMs) {
         redelivery.onDelayed(subscription, lane, sequence, dueMs);
-        dispatcher.of(subscription).onResting(lane, sequence);
+        dispatcher.of(subscription).onRedeliveryDelayed(lane, sequence);
     }
 
     @Override
     public boolean isHeld(Subscription subscription, int lane, long sequence) {
-        Holder owner =
+        MessageHolder owner =
                 subscription.watcher() instanceof SubscriptionDelivery delivery ? delivery.owner(lane, sequence) : null;
         return owner instanceof Consumer
                 || (owner instanceof UndecidedSession session && session.keeps(subscription, lane, sequence))

@@ -8,11 +8,11 @@ import io.corduroy.broker.connection.AttachedClients;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.journal.PartitionContext;
 import io.corduroy.broker.state.PartitionState;
-import io.corduroy.broker.state.client.Client;
+import io.corduroy.broker.state.client.ClientState;
 import io.corduroy.broker.state.transaction.TransactionName;
 import io.corduroy.broker.transaction.InDoubtTransactions;
 import io.corduroy.broker.transaction.TransactionCoordinator;
-import io.corduroy.broker.transaction.Transactions;
+import io.corduroy.broker.transaction.TransactionHandler;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,14 +27,14 @@ final class OutcomeResolver implements PartitionMessage.Handler {
     private final PartitionState state;
     private final Journal journal;
     private final AttachedClients clients;
-    private final Transactions transactions;
+    private final TransactionHandler transactions;
     private final InDoubtTransactions inDoubt;
     private final TransactionCoordinator coordinator;
 
     OutcomeResolver(
             PartitionContext context,
             AttachedClients clients,
-            Transactions transactions,
+            TransactionHandler transactions,
             InDoubtTransactions inDoubt,
             TransactionCoordinator coordinator) {
         this.partition = context.partition();
@@ -82,7 +82,7 @@ final class OutcomeResolver implements PartitionMessage.Handler {
     /** Sends the outcome, once all records about the transaction are applied. */
     private void tellOutcome(AskOutcome message) {
         TransactionName name = message.transaction();
-        Client client = state.client(name.instance());
+        ClientState client = state.client(name.instance());
         boolean committed = state.preparations().decision(name) != null
                 || (client != null && client.outcome(name.session(), name.number()) == null);
         if (committed) {

@@ -1,7 +1,7 @@
 package io.corduroy.broker;
 
+import io.corduroy.broker.admin.AdminRequestHandler;
 import io.corduroy.broker.admin.AdminTables;
-import io.corduroy.broker.admin.Administration;
 import io.corduroy.broker.admin.DestinationParts;
 import io.corduroy.broker.admin.IdleSweep;
 import io.corduroy.broker.admin.IncrementalTasks;
@@ -10,27 +10,27 @@ import io.corduroy.broker.admin.PolicyReplication;
 import io.corduroy.broker.admin.RuleDifferences;
 import io.corduroy.broker.admin.TransactionTable;
 import io.corduroy.broker.attachment.WorkScheduler;
+import io.corduroy.broker.command.AccessRevoker;
 import io.corduroy.broker.command.CommandRouter;
 import io.corduroy.broker.command.DeferredCommands;
 import io.corduroy.broker.command.DestinationOpener;
 import io.corduroy.broker.command.FrameRules;
 import io.corduroy.broker.command.RequestLimits;
-import io.corduroy.broker.command.Revocations;
 import io.corduroy.broker.command.SessionCleanup;
 import io.corduroy.broker.compaction.Compactor;
 import io.corduroy.broker.connection.AttachedClients;
 import io.corduroy.broker.connection.AwaitedClients;
-import io.corduroy.broker.consume.Deliveries;
 import io.corduroy.broker.consume.PartitionDeliveryPort;
+import io.corduroy.broker.consume.SettlementHandler;
 import io.corduroy.broker.delivery.Dispatcher;
+import io.corduroy.broker.destination.AdmissionControl;
 import io.corduroy.broker.destination.BoundQueueDepths;
 import io.corduroy.broker.destination.DeadLetterCopies;
 import io.corduroy.broker.destination.DeadLetterRouter;
-import io.corduroy.broker.destination.Deletions;
+import io.corduroy.broker.destination.DestinationDeleter;
+import io.corduroy.broker.destination.DestinationPlacement;
 import io.corduroy.broker.destination.LayoutFence;
-import io.corduroy.broker.destination.Outboxes;
-import io.corduroy.broker.destination.Placement;
-import io.corduroy.broker.destination.Quotas;
+import io.corduroy.broker.destination.OutboxMover;
 import io.corduroy.broker.destination.RelayMigration;
 import io.corduroy.broker.destination.TopicMoves;
 import io.corduroy.broker.destination.VirtualTopics;
@@ -42,10 +42,10 @@ import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.journal.PartitionContext;
 import io.corduroy.broker.kafka.KafkaTransactions;
 import io.corduroy.broker.lane.LaneMemory;
-import io.corduroy.broker.port.Effects;
-import io.corduroy.broker.port.Logs;
+import io.corduroy.broker.port.PartitionEffects;
+import io.corduroy.broker.port.PartitionLogs;
 import io.corduroy.broker.replay.ReplayService;
-import io.corduroy.broker.send.Sends;
+import io.corduroy.broker.send.SendHandler;
 import io.corduroy.broker.settings.SettingWarnings;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.storage.EarlyDiscards;
@@ -57,15 +57,15 @@ import io.corduroy.broker.stream.FailedDecodings;
 import io.corduroy.broker.stream.StreamReads;
 import io.corduroy.broker.timer.DropOldest;
 import io.corduroy.broker.timer.DueMessages;
-import io.corduroy.broker.timer.Expiry;
-import io.corduroy.broker.timer.Measurement;
+import io.corduroy.broker.timer.ExpiryScanner;
+import io.corduroy.broker.timer.LengthScanner;
 import io.corduroy.broker.timer.PartitionTimers;
-import io.corduroy.broker.timer.Redelivery;
+import io.corduroy.broker.timer.RedeliveryHandler;
 import io.corduroy.broker.timer.RetentionSweep;
 import io.corduroy.broker.timer.SelectorSweep;
 import io.corduroy.broker.transaction.InDoubtTransactions;
 import io.corduroy.broker.transaction.TransactionCoordinator;
-import io.corduroy.broker.transaction.Transactions;
+import io.corduroy.broker.transaction.TransactionHandler;
 import io.corduroy.broker.transaction.XABranches;
 import io.corduroy.log.Durability;
 import io.corduroy.log.PartitionLog;
@@ -82,18 +82,18 @@ final class PartitionComponents {
     final Dispatcher dispatcher;
     final AttachedClients clients;
     final AwaitedClients awaited;
-    final Transactions transactions;
+    final TransactionHandler transactions;
     final InDoubtTransactions inDoubt;
     final OutcomeResolver outcomes;
-    final Sends sends;
+    final SendHandler sends;
     final GroupCoordinator groups;
     final DeletedTopics deletedTopics;
     final KafkaTransactions kafka;
     final StreamReads streams;
     final FailedDecodings undecodable;
     final RequestLimits limits;
-    final Deliveries deliveries;
-    final Administration administration;
+    final SettlementHandler deliveries;
+    final AdminRequestHandler administration;
     final CommandRouter router;
     final DeferredCommands heldBack;
     final WorkScheduler slices;
@@ -103,7 +103,7 @@ final class PartitionComponents {
     final AdminTables tables;
     final RuleDifferences rules;
     final PartitionTimers timers;
-    final Outboxes outboxes;
+    final OutboxMover outboxes;
     final VirtualTopics virtualTopics;
     final WildcardTopics wildcards;
     final TopicMoves moves;
@@ -113,7 +113,7 @@ final class PartitionComponents {
     final LayoutFence fence;
     final DeadLetterCopies copies;
     final PolicyReplication policies;
-    final Redelivery redelivery;
+    final RedeliveryHandler redelivery;
     final OldestMessages oldest;
     final FlushScheduler flushes;
     final LogMaintenance maintenance;
@@ -122,13 +122,13 @@ final class PartitionComponents {
     PartitionComponents(
             int partition,
             BrokerConfig config,
-            Logs logs,
+            PartitionLogs logs,
             PartitionShell shell,
-            Replication replication,
+            ReplicationStatus replication,
             boolean replicated) {
         PartitionLog log = logs.durable();
         tasks = new IncrementalTasks(config.tuning());
-        Effects effects = new ShellEffects(partition, shell);
+        PartitionEffects effects = new ShellEffects(partition, shell);
         LaneMemory lanes =
                 new LaneMemory(config.laneMemoryBytes(), config.entriesPerChunk(), config.tuning(), log::read);
         state = new PartitionState(new LogLiveness(log), new LogLiveness(logs.transientLog()), lanes);
@@ -144,10 +144,10 @@ final class PartitionComponents {
         dispatcher = new Dispatcher(port, config.memoryBytes());
         awaited = new AwaitedClients(state, journal, dispatcher);
         oldest = new OldestMessages(state, port, dispatcher);
-        Placement placement = new Placement(partition, effects);
+        DestinationPlacement placement = new DestinationPlacement(partition, effects);
         fence = new LayoutFence(state, journal, placement, effects);
-        Deletions deletions = new Deletions(state, journal, dispatcher, fence);
-        outboxes = new Outboxes(context, placement, deletions);
+        DestinationDeleter deletions = new DestinationDeleter(state, journal, dispatcher, fence);
+        outboxes = new OutboxMover(context, placement, deletions);
         BoundQueueDepths depths = new BoundQueueDepths(state, journal, outboxes, effects);
 
         wildcards = new WildcardTopics(partition, state, journal);
@@ -159,10 +159,10 @@ final class PartitionComponents {
                 (to, version, copy) -> shell.toPartition(to, new PartitionMessage.Wildcard(partition, version, copy)));
         copies = new DeadLetterCopies(logs, state, journal, dispatcher, outboxes);
         DeadLetterRouter removals = new DeadLetterRouter(state, journal, placement, outboxes, copies);
-        redelivery = new Redelivery(state, journal, removals, dispatcher, config.memoryBytes());
+        redelivery = new RedeliveryHandler(state, journal, removals, dispatcher, config.memoryBytes());
         inDoubt = new InDoubtTransactions(state, journal, effects, dispatcher);
         TransactionCoordinator coordinator = new TransactionCoordinator(state.preparations(), journal, effects);
-        transactions = new Transactions(context, inDoubt, coordinator, redelivery);
+        transactions = new TransactionHandler(context, inDoubt, coordinator, redelivery);
         clients = new AttachedClients(context, awaited, slices);
         relays = new RelayMigration(context, placement);
         moves = new TopicMoves(context, clients);
@@ -171,10 +171,10 @@ final class PartitionComponents {
         outcomes = new OutcomeResolver(context, clients, transactions, inDoubt, coordinator);
         limits = new RequestLimits(partition, config, state, journal, clients);
         SelectorSweep selectors = new SelectorSweep(state, journal, port, dispatcher);
-        Quotas quotas = new Quotas(state, journal, depths, selectors::unsweptCount);
-        sends = new Sends(context, deletions, placement, quotas, transactions, clients, limits.memory);
+        AdmissionControl quotas = new AdmissionControl(state, journal, depths, selectors::unsweptCount);
+        sends = new SendHandler(context, deletions, placement, quotas, transactions, clients, limits.memory);
         virtualTopics = new VirtualTopics(state, journal, outboxes, depths, selectors::sweptBelow);
-        Expiry expiry = new Expiry(
+        ExpiryScanner expiry = new ExpiryScanner(
                 state,
                 journal,
                 dispatcher,
@@ -182,10 +182,10 @@ final class PartitionComponents {
                 selectors,
                 () -> context.shell().servingSinceMs() != Long.MAX_VALUE);
         port.use(expiry);
-        deliveries = new Deliveries(state, journal, dispatcher, transactions, redelivery, clients);
+        deliveries = new SettlementHandler(state, journal, dispatcher, transactions, redelivery, clients);
         EarlyDiscards earlyDiscards = new EarlyDiscards(partition, state);
         RetentionSweep retention = new RetentionSweep(state, journal, earlyDiscards);
-        Measurement measure = new Measurement(state, journal, port, dispatcher);
+        LengthScanner measure = new LengthScanner(state, journal, port, dispatcher);
         DropOldest dropOldest = new DropOldest(state, journal, dispatcher, removals, selectors);
         timers = new PartitionTimers(
                 state,
@@ -199,14 +199,14 @@ final class PartitionComponents {
                 measure);
         replays = new ReplayService(state, journal, dispatcher, port, log);
         compactor = new Compactor(context, logs, dispatcher, shell.messagesPerSlice());
-        SettingWarnings warnings = new SettingWarnings(config, replicated && config.durability() == Durability.FORCED);
+        SettingWarnings warnings = new SettingWarnings(config, replicated && config.durability() == Durability.FSYNCED);
         rules = new RuleDifferences(context, placement, warnings);
         tables = new AdminTables(partition, state, dispatcher, log, rules);
         TransactionTable transactionTable = new TransactionTable(partition, state, inDoubt);
         FrameRules frameRules = new FrameRules(config, state, placement, branches);
         undecodable = new FailedDecodings(partition);
         streams = new StreamReads(context, log, dispatcher, undecodable, frameRules::denialToRead);
-        Revocations revocations = new Revocations(partition, journal, clients, deliveries, frameRules);
+        AccessRevoker revocations = new AccessRevoker(partition, journal, clients, deliveries, frameRules);
         policies = new PolicyReplication(context, revocations::onPolicyApplied);
         deletedTopics = new DeletedTopics(
                 state,
@@ -220,7 +220,7 @@ final class PartitionComponents {
                 limits.memory,
                 (to, step) -> shell.toPartition(to, new PartitionMessage.Kafka(partition, step)),
                 replication::mayHandOut);
-        administration = new Administration(
+        administration = new AdminRequestHandler(
                 context,
                 clients,
                 tasks,
@@ -249,7 +249,7 @@ final class PartitionComponents {
                 frameRules);
         clients.use(new SessionCleanup(sends, transactions, inDoubt, deliveries));
         flushes = new FlushScheduler(
-                logs, journal, effects, replicated, replicated && config.durability() == Durability.FORCED);
+                logs, journal, effects, replicated, replicated && config.durability() == Durability.FSYNCED);
         maintenance = new LogMaintenance(context, logs, replication, earlyDiscards);
         followerApplier = new FollowerApplier(log, state, replication, maintenance, effects);
     }

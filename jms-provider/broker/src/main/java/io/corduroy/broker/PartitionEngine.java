@@ -6,9 +6,9 @@ import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.command.DeferredCommands;
 import io.corduroy.broker.connection.AttachedClients;
 import io.corduroy.broker.journal.Journal;
-import io.corduroy.broker.port.Logs;
+import io.corduroy.broker.port.PartitionLogs;
 import io.corduroy.broker.state.PartitionState;
-import io.corduroy.broker.state.client.Client;
+import io.corduroy.broker.state.client.ClientState;
 import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.broker.storage.LogMaintenance;
 import io.corduroy.broker.storage.MirrorContacts;
@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
 public final class PartitionEngine {
     private final int partition;
     private final BrokerConfig config;
-    private final Logs logs;
+    private final PartitionLogs logs;
     private final PartitionShell shell;
     final PartitionComponents parts;
     private final TurnRunner turns;
@@ -77,12 +77,12 @@ public final class PartitionEngine {
             PartitionLog log,
             PartitionLog transientLog,
             PartitionShell shell,
-            Replication replication) {
+            ReplicationStatus replication) {
         config.requireFit(log.config());
         config.requireFit(transientLog.config());
         this.partition = partition;
         this.config = config;
-        this.logs = new Logs(log, transientLog);
+        this.logs = new PartitionLogs(log, transientLog);
         this.shell = shell;
         parts = new PartitionComponents(
                 partition, config, logs, shell, replication, !(replication instanceof Standalone));
@@ -116,7 +116,7 @@ public final class PartitionEngine {
      * disk; call it before the loop runs.
      *
      * @param opened the log passed to the constructor
-     * @param replicas receives the checkpoint's data for {@link Replication}, if any
+     * @param replicas receives the checkpoint's data for {@link ReplicationStatus}, if any
      * @param found receives every batch after the checkpoint
      * @throws IOException if the log cannot be read
      */
@@ -143,7 +143,7 @@ public final class PartitionEngine {
     }
 
     /** Whether everything in the log is applied: only then can it {@link #lead}. */
-    public boolean isFolded() {
+    public boolean isFullyApplied() {
         return logs.durable().appliedPosition() == logs.durable().endPosition();
     }
 
@@ -154,7 +154,7 @@ public final class PartitionEngine {
      * @param newLogId random identity for a log that is new
      */
     public void lead(long newLogId, long wallClockMs) {
-        if (!following || !isFolded()) {
+        if (!following || !isFullyApplied()) {
             throw new IllegalStateException(
                     "partition " + partition + " is not a follower, or has not applied all of its log");
         }
@@ -185,7 +185,7 @@ public final class PartitionEngine {
         }
         journal.append(journal.write.epochStarted(epoch));
         journal.raiseLevel();
-        List<Client> earlier = clients.attached();
+        List<ClientState> earlier = clients.attached();
         journal.whenApplied(() -> {
             turns.start();
             clients.onEpochStarted(earlier);
@@ -426,7 +426,7 @@ public final class PartitionEngine {
         }
         logs.of(name.kind()).onFlushed(result);
         if (name == LogName.DURABLE && !following) {
-            parts.tables.onFlushed(result.forced());
+            parts.tables.onFlushed(result.fsynced());
             parts.flushes.onFlushed();
             journal.applyCommitted();
             confirm();
@@ -544,7 +544,7 @@ public final class PartitionEngine {
     }
 
     /** A standalone log: a record is committed once it is flushed with the durability that it requires. */
-    private record Standalone(PartitionLog log, PartitionShell shell) implements Replication {
+    private record Standalone(PartitionLog log, PartitionShell shell) implements ReplicationStatus {
         @Override
         public int level() {
             return shell.standaloneLevel();

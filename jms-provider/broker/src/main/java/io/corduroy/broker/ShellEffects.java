@@ -1,8 +1,8 @@
 package io.corduroy.broker;
 
-import io.corduroy.broker.port.Effects;
 import io.corduroy.broker.port.Forwarder;
 import io.corduroy.broker.port.LogKind;
+import io.corduroy.broker.port.PartitionEffects;
 import io.corduroy.broker.state.transaction.TransactionName;
 import io.corduroy.log.CheckpointTask;
 import io.corduroy.log.FlushTask;
@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Passes a partition's effects to its shell, in the shell's public types. */
-record ShellEffects(int partition, PartitionShell shell) implements Effects {
+record ShellEffects(int partition, PartitionShell shell) implements PartitionEffects {
 
     @Override
     public void submitFlush(LogKind log, FlushTask task) {

@@ -23,13 +23,13 @@ final class TurnRunner {
     private final Journal journal;
     private final PartitionLog log;
     private final PartitionShell shell;
-    private final Replication replication;
+    private final ReplicationStatus replication;
 
     private boolean started;
     private boolean paused;
     private long wakeAskedForMs = Long.MAX_VALUE;
 
-    TurnRunner(PartitionComponents parts, PartitionLog log, PartitionShell shell, Replication replication) {
+    TurnRunner(PartitionComponents parts, PartitionLog log, PartitionShell shell, ReplicationStatus replication) {
         this.parts = parts;
         this.journal = parts.journal;
         this.log = log;

@@ -149,7 +149,7 @@ class AuthorizationTest {
                 .isEqualTo(1);
         for (ClientFrame.Command next : List.of(
                 ada.message(producer, queue, "two"),
-                new ClientFrame.SendPiece(1, producer, 3, 0, true, ByteBuffer.allocate(9)))) {
+                new ClientFrame.SendChunk(1, producer, 3, 0, true, ByteBuffer.allocate(9)))) {
             assertThat(ada.ask(next, ServerFrame.SendRejected.class).code()).isEqualTo(ErrorCode.NOT_AUTHORIZED);
         }
     }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.StateReader;
 import io.corduroy.broker.state.StateSnapshot;
-import io.corduroy.broker.state.message.Liveness;
+import io.corduroy.broker.state.message.LiveRecordCounter;
 import io.corduroy.log.sim.DiskFault;
 import io.corduroy.log.sim.SimulatedDisk;
 import io.corduroy.protocol.DestinationName;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /** A checkpoint and what came after it make the same state as the whole log. */
 class CheckpointTest {
-    private static final Liveness NONE = new Liveness() {
+    private static final LiveRecordCounter NONE = new LiveRecordCounter() {
         @Override
         public void addLive(long batchPosition) {}
 
@@ -144,7 +144,7 @@ class CheckpointTest {
     }
 
     @Test
-    void whatOnlyAVolatileSubscriptionNeededIsNotLiveAfterARestart() {
+    void whatOnlyATransientSubscriptionNeededIsNotLiveAfterARestart() {
         SubscriptionSpec durable = new SubscriptionSpec(SubscriptionSpec.Kind.SHARED_DURABLE, "", "a", false);
         client.subscribe(1, topic, durable, "");
         client.subscribe(2, topic, new SubscriptionSpec(SubscriptionSpec.Kind.UNSHARED, "", "", false), "");
@@ -198,7 +198,7 @@ class CheckpointTest {
         partition.turn();
         partition.engine.checkpoint();
         partition.disk.setFault((operation, path) -> {
-            if (operation == DiskFault.Operation.FORCE) {
+            if (operation == DiskFault.Operation.FSYNC) {
                 throw new IOException("input/output error");
             }
         });

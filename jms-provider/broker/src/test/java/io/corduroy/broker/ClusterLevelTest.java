@@ -108,8 +108,8 @@ class ClusterLevelTest {
     @Test
     void nothingIsAddedToAReleasedLevel() {
         assertThat(IntStream.range(1, 128).filter(type -> ClusterLevel.ofRecord(type) == ClusterLevel.L1))
-                .hasSize(RecordType.RESTED)
-                .endsWith(RecordType.RESTED);
+                .hasSize(RecordType.REDELIVERY_DUE)
+                .endsWith(RecordType.REDELIVERY_DUE);
         assertThat(IntStream.range(1, 128).filter(type -> ClusterLevel.ofRecord(type) == ClusterLevel.L2))
                 .containsExactly(34, 35, 40, 41, 42, 43, 60, 61, 62, 70, 71, 72, 73, 74, 80, 81, 82);
         assertThat(IntStream.range(1, 128).filter(type -> ClusterLevel.ofRecord(type) == ClusterLevel.L3))
@@ -173,7 +173,7 @@ class ClusterLevelTest {
                 partition.log,
                 partition.engine.state(),
                 partition.config,
-                new Replication() {
+                new ReplicationStatus() {
                     @Override
                     public long commitPosition() {
                         return 0;

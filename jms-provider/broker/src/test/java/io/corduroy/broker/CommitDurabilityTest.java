@@ -27,9 +27,9 @@ class CommitDurabilityTest {
 
     private boolean fsyncs(Runnable request) {
         partition.advance(10); // flushes the lingering records, whose fsync would cover the request too
-        long before = partition.disk.forceCount();
+        long before = partition.disk.fsyncCount();
         request.run();
-        return partition.disk.forceCount() > before;
+        return partition.disk.fsyncCount() > before;
     }
 
     @ParameterizedTest
@@ -102,12 +102,12 @@ class CommitDurabilityTest {
         TransactionalClient.Logs logs = new TransactionalClient.Logs(WEAK);
         TransactionalClient.createStream(TestClient.attached(logs.data), TestClient.NEWS);
         TransactionalClient kafka = new TransactionalClient(logs, "tx").init().begin("a");
-        long before = logs.data.disk.forceCount();
-        long coordinatorBefore = logs.coordinator.disk.forceCount();
+        long before = logs.data.disk.fsyncCount();
+        long coordinatorBefore = logs.coordinator.disk.fsyncCount();
 
         kafka.commit();
 
-        assertThat(logs.data.disk.forceCount()).isGreaterThan(before);
-        assertThat(logs.coordinator.disk.forceCount()).isGreaterThan(coordinatorBefore);
+        assertThat(logs.data.disk.fsyncCount()).isGreaterThan(before);
+        assertThat(logs.coordinator.disk.fsyncCount()).isGreaterThan(coordinatorBefore);
     }
 }

@@ -55,7 +55,7 @@ class ConcurrentCommitsTest {
     @ValueSource(ints = {100, 4_000, 20_000})
     void theCommitsOfOneConnectionShareFsyncs(int bytes) {
         int sends = bytes == 4_000 ? 20 : 1; // those fill a log batch
-        long before = partition.disk.forceCount();
+        long before = partition.disk.fsyncCount();
 
         for (int session = 1; session <= SESSIONS; session++) {
             for (int i = 0; i < sends; i++) {
@@ -69,7 +69,7 @@ class ConcurrentCommitsTest {
         assertThat(client.all(ServerFrame.Done.class)).hasSize(SESSIONS);
         assertThat(subscriptions().stream().mapToLong(Subscription::depth).sum())
                 .isEqualTo((long) SESSIONS * sends);
-        assertThat(partition.disk.forceCount() - before).isLessThanOrEqualTo(bytes == 4_000 ? 12 : 2);
+        assertThat(partition.disk.fsyncCount() - before).isLessThanOrEqualTo(bytes == 4_000 ? 12 : 2);
     }
 
     @Test

@@ -123,7 +123,7 @@ final class CostRun {
         visitsOfEngine = visitsOfEngine();
         partition.afterTurn = this::countTurn;
         long readBefore = partition.disk.readBytes();
-        long fsyncsBefore = partition.disk.forceCount();
+        long fsyncsBefore = partition.disk.fsyncCount();
 
         if (cell.backlog() == Backlog.NONE) {
             flow(messages / 2);
@@ -144,7 +144,7 @@ final class CostRun {
         return new Cost(
                 visits / count,
                 (partition.disk.readBytes() - readBefore) / count,
-                (partition.disk.forceCount() - fsyncsBefore) / count,
+                (partition.disk.fsyncCount() - fsyncsBefore) / count,
                 mostVisitsPerTurn);
     }
 

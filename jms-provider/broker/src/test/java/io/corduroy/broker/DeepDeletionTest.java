@@ -21,7 +21,7 @@ class DeepDeletionTest extends ReplayFixture {
             client.send(producer, deep, Collections.nCopies(40, "x".repeat(20)).toArray(String[]::new));
         }
         long sequence = client.nextSequence(producer);
-        client.tell(new ClientFrame.SendPiece(1, producer, sequence, 0, true, ByteBuffer.allocate(100)));
+        client.tell(new ClientFrame.SendChunk(1, producer, sequence, 0, true, ByteBuffer.allocate(100)));
         client.tell(LargeBody.send(producer, sequence, deep, 0, true, 1));
         client.consume(1, deep, 2);
         partition.engine.checkpoint();

@@ -265,7 +265,7 @@ class DeferredFanOutTest {
     void aSendToAnotherDestinationDoesNotSeparateACommitFromItsMessages() {
         Rig rig = Rig.withShops(ClusterLevel.NEWEST, false, 100 * SHOPS);
         int queue = rig.client.open(TestClient.ORDERS);
-        long before = rig.partition.disk.forceCount();
+        long before = rig.partition.disk.fsyncCount();
 
         rig.sendAll(1, true, 0);
         rig.client.tell(rig.client
@@ -274,7 +274,7 @@ class DeferredFanOutTest {
                 .frame());
         rig.client.done(rig.client.commit(1, MESSAGES + 1, 0));
 
-        assertThat(rig.partition.disk.forceCount() - before).isEqualTo(1);
+        assertThat(rig.partition.disk.fsyncCount() - before).isEqualTo(1);
     }
 
     @ParameterizedTest

@@ -172,7 +172,7 @@ class DiskFullTest {
 
     private void failFsyncsOf(String file) {
         partition.disk.setFault((operation, path) -> {
-            if (operation == DiskFault.Operation.FORCE && path.contains(file)) {
+            if (operation == DiskFault.Operation.FSYNC && path.contains(file)) {
                 throw new DiskFullException("no space left for " + path);
             }
         });

@@ -3,7 +3,7 @@ package io.corduroy.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.broker.record.ClusterLevel;
-import io.corduroy.broker.state.Footprint;
+import io.corduroy.broker.state.HeapFootprint;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.message.MessageEncoder;
 import io.corduroy.protocol.message.MessageFields;
@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class DuplicateIdMemoryTest {
-    private static final int FITTING = (1 << 20) / 16 / Footprint.DUPLICATE_ID_BYTES;
+    private static final int FITTING = (1 << 20) / 16 / HeapFootprint.DUPLICATE_ID_BYTES;
 
     private final TestPartition partition = TestPartition.withMemory(1 << 20, ClusterLevel.NEWEST);
     private final TestClient client = TestClient.attached(partition);

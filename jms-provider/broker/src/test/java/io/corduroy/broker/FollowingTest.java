@@ -30,7 +30,7 @@ class FollowingTest {
 
         follower.copy(leader);
 
-        assertThat(follower.engine.isFolded()).isTrue();
+        assertThat(follower.engine.isFullyApplied()).isTrue();
         assertThat(follower.engine.state().stateHash())
                 .isEqualTo(leader.engine.state().stateHash());
     }
@@ -99,7 +99,7 @@ class FollowingTest {
         follower.copy(leader);
         follower.lead();
         follower.log.sealForRead();
-        follower.log.append(follower.nowMs, ByteBuffer.wrap(new byte[] {-1, 3}), Durability.FORCED);
+        follower.log.append(follower.nowMs, ByteBuffer.wrap(new byte[] {-1, 3}), Durability.FSYNCED);
         follower.log.sealForRead();
         follower.settle();
 
@@ -117,12 +117,12 @@ class FollowingTest {
         follower.command(other, other.admin("queue.create", Map.of("name", "uncommitted")));
         follower.settle();
 
-        follower.log.append(follower.nowMs, ByteBuffer.wrap(new byte[] {-1, 3}), Durability.FORCED);
+        follower.log.append(follower.nowMs, ByteBuffer.wrap(new byte[] {-1, 3}), Durability.FSYNCED);
         follower.log.sealForRead();
         follower.settle();
 
         assertThat(follower.log.appliedPosition()).isEqualTo(follower.commitsUpTo);
-        assertThat(follower.log.forcedPosition()).isEqualTo(follower.log.endPosition());
+        assertThat(follower.log.fsyncedPosition()).isEqualTo(follower.log.endPosition());
     }
 
     @Test

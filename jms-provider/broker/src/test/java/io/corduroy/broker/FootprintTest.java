@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.lane.LaneProgress;
-import io.corduroy.broker.state.Footprint;
+import io.corduroy.broker.state.HeapFootprint;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame;
@@ -101,7 +101,7 @@ class FootprintTest {
         partition.checking = false;
         TestClient client = TestClient.attached(partition);
         int topic = client.open(new DestinationName(DestinationName.Kind.TOPIC, "popular"));
-        Footprint footprint = new Footprint(partition.engine.state());
+        HeapFootprint footprint = new HeapFootprint(partition.engine.state());
         subscribeAndClose(client, topic, 1, 500);
         long before = usedBytes();
         long estimatedBefore = footprint.destinations().bytes();

@@ -32,14 +32,14 @@ final class LargeBody {
         return MessageEncoder.encode(new MessageFields().body(BodyType.BYTES));
     }
 
-    ClientFrame.SendPiece chunk(long producer, long sequence, int chunk, boolean persistent) {
+    ClientFrame.SendChunk chunk(long producer, long sequence, int chunk, boolean persistent) {
         int from = chunk * CHUNK_BYTES;
         ByteBuffer part = ByteBuffer.wrap(bytes, from, Math.min(CHUNK_BYTES, bytes.length - from));
-        return new ClientFrame.SendPiece(1, producer, sequence, chunk, persistent, part.slice());
+        return new ClientFrame.SendChunk(1, producer, sequence, chunk, persistent, part.slice());
     }
 
-    List<ClientFrame.SendPiece> chunks(long producer, long sequence, boolean persistent) {
-        List<ClientFrame.SendPiece> all = new ArrayList<>();
+    List<ClientFrame.SendChunk> chunks(long producer, long sequence, boolean persistent) {
+        List<ClientFrame.SendChunk> all = new ArrayList<>();
         for (int i = 0; i < chunks(); i++) {
             all.add(chunk(producer, sequence, i, persistent));
         }
@@ -72,8 +72,8 @@ final class LargeBody {
     /** Fetches all chunks of a delivery and joins them. */
     static byte[] fetch(TestClient client, ServerFrame.Deliver delivery) {
         ByteArrayOutputStream whole = new ByteArrayOutputStream();
-        for (int i = 0; i < delivery.pieces(); i++) {
-            ByteBuffer bytes = client.ask(fetch(client, delivery, i), ServerFrame.Piece.class)
+        for (int i = 0; i < delivery.chunks(); i++) {
+            ByteBuffer bytes = client.ask(fetch(client, delivery, i), ServerFrame.Chunk.class)
                     .bytes();
             byte[] copy = new byte[bytes.remaining()];
             bytes.duplicate().get(copy);
@@ -82,8 +82,8 @@ final class LargeBody {
         return whole.toByteArray();
     }
 
-    static ClientFrame.FetchPiece fetch(TestClient client, ServerFrame.Deliver delivery, int chunk) {
-        return new ClientFrame.FetchPiece(
+    static ClientFrame.FetchChunk fetch(TestClient client, ServerFrame.Deliver delivery, int chunk) {
+        return new ClientFrame.FetchChunk(
                 1, client.nextRequest(), delivery.consumerId(), delivery.lane(), delivery.sequence(), chunk);
     }
 }

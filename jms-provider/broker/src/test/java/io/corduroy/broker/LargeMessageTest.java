@@ -58,20 +58,20 @@ class LargeMessageTest {
 
     private long openChunks() {
         var open = partition.engine.state().largeMessages(false).open(producer);
-        return open == null ? 0 : open.pieces();
+        return open == null ? 0 : open.chunks();
     }
 
     @Test
     void isDeliveredWithItsLengthAndFetchedChunkByChunk() {
         sendChunks(body, 1, 0, CHUNKS, true);
-        ServerFrame.PieceConfirmed stored = client.take(ServerFrame.PieceConfirmed.class);
+        ServerFrame.ChunkConfirmed stored = client.take(ServerFrame.ChunkConfirmed.class);
         client.ask(body.send(producer, 1, queue, 0, true), ServerFrame.SendConfirmed.class);
 
         ServerFrame.Deliver delivery = consume(1);
         byte[] fetched = LargeBody.fetch(client, delivery);
 
-        assertThat(stored.piece()).isEqualTo(CHUNKS - 1);
-        assertThat(delivery.pieces()).isEqualTo(CHUNKS);
+        assertThat(stored.chunk()).isEqualTo(CHUNKS - 1);
+        assertThat(delivery.chunks()).isEqualTo(CHUNKS);
         assertThat(delivery.bodyBytes()).isEqualTo(body.bytes.length);
         assertThat(fetched).isEqualTo(body.bytes);
         partition.assertRebuilt();
@@ -100,7 +100,7 @@ class LargeMessageTest {
         client.done(
                 client.consumer(1, 1, queue, SubscriptionSpec.OF_QUEUE, "", 10, TestClient.rangesOf(List.of(former))));
 
-        ServerFrame.Failed failed = client.failed(new ClientFrame.FetchPiece(
+        ServerFrame.Failed failed = client.failed(new ClientFrame.FetchChunk(
                 partition.number, client.nextRequest(), 1, former.lane(), former.sequence(), 0));
         other.release(1, true, other.takeDeliveries());
 
@@ -160,10 +160,10 @@ class LargeMessageTest {
         client.received.clear();
 
         sendChunks(body, 1, 0, CHUNKS, true);
-        ServerFrame.PieceConfirmed again = client.take(ServerFrame.PieceConfirmed.class);
+        ServerFrame.ChunkConfirmed again = client.take(ServerFrame.ChunkConfirmed.class);
         client.ask(body.send(producer, 1, queue, 0, true), ServerFrame.SendConfirmed.class);
 
-        assertThat(again.piece()).isEqualTo(CHUNKS - 1);
+        assertThat(again.chunk()).isEqualTo(CHUNKS - 1);
         assertThat(partition.depth(queue)).isEqualTo(1);
         assertThat(partition.liveRecords()).isEqualTo(liveBefore + 1 + CHUNKS);
     }
@@ -310,7 +310,7 @@ class LargeMessageTest {
     }
 
     @Test
-    void whatOnlyVolatileSubscriptionsNeededIsForgottenByARestart() {
+    void whatOnlyTransientSubscriptionsNeededIsForgottenByARestart() {
         int topic = client.open(TestClient.NEWS);
         client.subscribe(1, topic, UNSHARED, "");
         send(body, 1, topic, true);
@@ -338,7 +338,7 @@ class LargeMessageTest {
         ClientFrame.Send now = body.send(producer, 1, queue, 0, true);
         ClientFrame.Send whole = client.message(producer, 1, queue, 0, true, 4, now.message());
         client.tell(SendDraft.like(whole)
-                .chunks(now.pieces())
+                .chunks(now.chunks())
                 .deliveryDelayMs(5_000)
                 .frame());
         partition.settle();
@@ -445,7 +445,7 @@ class LargeMessageTest {
 
         ServerFrame.Failed foreign = other.failed(LargeBody.fetch(other, delivery, 0));
         ServerFrame.Failed beyond = client.failed(LargeBody.fetch(client, delivery, CHUNKS));
-        ServerFrame.Failed noLane = client.failed(new ClientFrame.FetchPiece(1, client.nextRequest(), 1, 77, 0, 0));
+        ServerFrame.Failed noLane = client.failed(new ClientFrame.FetchChunk(1, client.nextRequest(), 1, 77, 0, 0));
         client.acknowledge(1, List.of(delivery));
         ServerFrame.Failed late = client.failed(LargeBody.fetch(client, delivery, 0));
 
@@ -464,12 +464,12 @@ class LargeMessageTest {
             client.tell(LargeBody.fetch(client, delivery, i));
         }
         partition.settle();
-        assertThat(client.all(ServerFrame.Piece.class)).isEmpty();
+        assertThat(client.all(ServerFrame.Chunk.class)).isEmpty();
 
         partition.setWritable(client, true);
         partition.settle();
 
-        assertThat(client.all(ServerFrame.Piece.class)).hasSize(CHUNKS);
+        assertThat(client.all(ServerFrame.Chunk.class)).hasSize(CHUNKS);
     }
 
     @Test
@@ -481,12 +481,12 @@ class LargeMessageTest {
         assertThat(rejected(first.send(producer, 2, queue, 0, true)).code()).isEqualTo(ErrorCode.INVALID_ARGUMENT);
         assertThat(rejected(first.chunk(producer, 2, 2, true)).code()).isEqualTo(ErrorCode.INVALID_ARGUMENT);
 
-        assertThat(rejected(new ClientFrame.SendPiece(1, producer, 3, 0, true, ByteBuffer.allocate(0)))
+        assertThat(rejected(new ClientFrame.SendChunk(1, producer, 3, 0, true, ByteBuffer.allocate(0)))
                         .code())
                 .isEqualTo(ErrorCode.INVALID_ARGUMENT);
 
-        client.tell(new ClientFrame.SendPiece(1, producer, 4, 0, true, ByteBuffer.allocate(1)));
-        assertThat(rejected(new ClientFrame.SendPiece(1, producer, 4, 1, true, ByteBuffer.allocate(1)))
+        client.tell(new ClientFrame.SendChunk(1, producer, 4, 0, true, ByteBuffer.allocate(1)));
+        assertThat(rejected(new ClientFrame.SendChunk(1, producer, 4, 1, true, ByteBuffer.allocate(1)))
                         .text())
                 .contains("only the last may have fewer");
         assertThat(rejected(LargeBody.send(producer, 4, queue, 0, true, 1)).code())

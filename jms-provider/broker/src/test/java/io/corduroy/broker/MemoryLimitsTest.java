@@ -152,7 +152,7 @@ class MemoryLimitsTest {
     void limitsChunksOfLargeMessages() {
         int admitted = fill(
                 "the message index",
-                i -> new ClientFrame.SendPiece(1, client.producer(i + 1), 1, 0, true, ByteBuffer.allocate(1)));
+                i -> new ClientFrame.SendChunk(1, client.producer(i + 1), 1, 0, true, ByteBuffer.allocate(1)));
 
         assertThat(admitted).isBetween(150, 250);
     }

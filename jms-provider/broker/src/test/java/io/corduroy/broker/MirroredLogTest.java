@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.broker.state.MirrorState;
-import io.corduroy.broker.state.offline.LogAtRest;
+import io.corduroy.broker.state.offline.OfflineLog;
 import io.corduroy.broker.state.offline.PromotedCut;
 import io.corduroy.broker.storage.MirrorContacts;
 import io.corduroy.broker.storage.MirrorRetention;
@@ -162,8 +162,8 @@ class MirroredLogTest {
                 + "00000001000000000000000000000000000000387fffffffffffffff000000002b121847";
         TestPartition old = TestPartition.atLevel(ClusterLevel.L3);
         OpenedLog opened = PartitionLog.open(old.disk.copy(1).storage().directory("log"), old.logConfig);
-        List<LogAtRest> site =
-                List.of(new LogAtRest(RestoredLog.read(1, opened, 1 << 20, 64), opened.log(), Optional.empty()));
+        List<OfflineLog> site =
+                List.of(new OfflineLog(RestoredLog.read(1, opened, 1 << 20, 64), opened.log(), Optional.empty()));
 
         assertThat(HexFormat.of()
                         .formatHex(PromotedCut.of(site, Set.of(), 1_700_000_000_000L)

@@ -52,7 +52,7 @@ class OperationStepsTest {
         }
 
         @Override
-        public void openShares(DestinationName name, Consumer<Reply> whenEnded) {
+        public void openQueuePartitions(DestinationName name, Consumer<Reply> whenEnded) {
             throw new AssertionError("no fork");
         }
 
@@ -62,7 +62,7 @@ class OperationStepsTest {
         }
 
         @Override
-        public void checkShare(DestinationName name, int number, Consumer<Optional<String>> whenEnded) {
+        public void checkQueuePartition(DestinationName name, int number, Consumer<Optional<String>> whenEnded) {
             throw new AssertionError("no stray share");
         }
 
@@ -73,7 +73,7 @@ class OperationStepsTest {
         }
 
         @Override
-        public void readFullestShare(DestinationName name, Consumer<Optional<Map<String, String>>> whenEnded) {
+        public void readFullestQueuePartition(DestinationName name, Consumer<Optional<Map<String, String>>> whenEnded) {
             throw new AssertionError("no virtual topic");
         }
     }

@@ -3,7 +3,7 @@ package io.corduroy.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.broker.record.ClusterLevel;
-import io.corduroy.broker.state.Footprint;
+import io.corduroy.broker.state.HeapFootprint;
 import io.corduroy.log.LogConfig;
 import io.corduroy.protocol.DestinationName;
 import java.util.Comparator;
@@ -39,7 +39,7 @@ class PagedScheduleTest {
             partition.settle();
         }
         partition.assertRebuilt();
-        assertThat(new Footprint(partition.engine.state()).pageableDelayedBytes())
+        assertThat(new HeapFootprint(partition.engine.state()).pageableDelayedBytes())
                 .isZero();
 
         client.done(client.admin("queue.delete", Map.of("name", "filler", "force", "true")));
@@ -87,13 +87,13 @@ class PagedScheduleTest {
         delayAll(old);
         old.assertRebuilt();
         old.crash();
-        long unpagedBytes = new Footprint(old.engine.state()).delayed().bytes();
+        long unpagedBytes = new HeapFootprint(old.engine.state()).delayed().bytes();
 
         old.level = ClusterLevel.NEWEST;
         old.advance(1_000);
         old.assertRebuilt();
 
-        assertThat(new Footprint(old.engine.state()).delayed().bytes()).isLessThan(unpagedBytes * 2 / 3);
+        assertThat(new HeapFootprint(old.engine.state()).delayed().bytes()).isLessThan(unpagedBytes * 2 / 3);
         old.advance(11 * HOUR_MS);
         assertThat(receive(old)).isEqualTo(inDueOrder());
     }

@@ -142,18 +142,18 @@ class QuotaTest {
         int careless = queue("careless");
         int careful = queue("careful");
         client.send(producer, careless, "first");
-        long fsyncsBefore = partition.disk.forceCount();
+        long fsyncsBefore = partition.disk.fsyncCount();
 
         client.send(producer, careless, "quick");
 
         assertThat(client.take(ServerFrame.SendConfirmed.class).lastSequence()).isEqualTo(2);
-        assertThat(partition.disk.forceCount()).isEqualTo(fsyncsBefore);
+        assertThat(partition.disk.fsyncCount()).isEqualTo(fsyncsBefore);
         client.send(producer, careful, "slow");
-        assertThat(partition.disk.forceCount()).isGreaterThan(fsyncsBefore);
+        assertThat(partition.disk.fsyncCount()).isGreaterThan(fsyncsBefore);
         client.send(producer, careless, "quick again");
-        long fsyncs = partition.disk.forceCount();
+        long fsyncs = partition.disk.fsyncCount();
         partition.advance(2_000);
-        assertThat(partition.disk.forceCount())
+        assertThat(partition.disk.fsyncCount())
                 .as("forced within a second or two")
                 .isGreaterThan(fsyncs);
     }

@@ -13,7 +13,7 @@ import io.corduroy.protocol.DestinationSettings;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.MessageIdentity;
 import io.corduroy.protocol.Origin;
-import io.corduroy.protocol.ShareLayout;
+import io.corduroy.protocol.QueueLayout;
 import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
@@ -99,7 +99,7 @@ class RelayMigrationTest {
         @Override
         public void confirmLayout(
                 DestinationName name, int to, boolean create, Consumer<Optional<Map<String, String>>> whenEnded) {
-            whenEnded.accept(Optional.of(Map.of("layout", ShareLayout.OF_GATHERED.text())));
+            whenEnded.accept(Optional.of(Map.of("layout", QueueLayout.OF_GATHERED.text())));
         }
 
         @Override

@@ -102,7 +102,7 @@ class SelectiveLimitsTest {
                 MessageFields fields = new MessageFields().property("device", device.applyAsInt(i));
                 SendDraft draft = client.draft(producer, topic, "").message(fields);
                 if (way == Way.LARGE) {
-                    client.tell(new ClientFrame.SendPiece(
+                    client.tell(new ClientFrame.SendChunk(
                             1, producer, draft.frame().sequence(), 0, true, ByteBuffer.allocate(5_000)));
                 }
                 client.tell(

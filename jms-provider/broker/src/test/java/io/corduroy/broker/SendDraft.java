@@ -24,7 +24,7 @@ final class SendDraft {
         timeToLiveMs = like.timeToLiveMs();
         deliveryDelayMs = like.deliveryDelayMs();
         groupId = like.groupId();
-        chunks = like.pieces();
+        chunks = like.chunks();
         transaction = like.transaction();
         message = like.message();
     }

@@ -307,7 +307,7 @@ class StreamTest {
                 .contains("is not a stream");
         assertThat(client.failed(new ClientFrame.FindOffset(1, 99, stream, -4)).code())
                 .isEqualTo(ErrorCode.INVALID_ARGUMENT);
-        client.tell(new ClientFrame.SendPiece(1, producer, 1, 0, false, ByteBuffer.allocate(10)));
+        client.tell(new ClientFrame.SendChunk(1, producer, 1, 0, false, ByteBuffer.allocate(10)));
         assertThat(client.ask(
                                 client.draft(producer, stream, "")
                                         .persistent(false)

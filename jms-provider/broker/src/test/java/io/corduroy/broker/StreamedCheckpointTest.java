@@ -7,7 +7,7 @@ import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.StateReader;
 import io.corduroy.broker.state.StateSnapshot;
 import io.corduroy.broker.state.destination.Subscription;
-import io.corduroy.broker.state.message.Liveness;
+import io.corduroy.broker.state.message.LiveRecordCounter;
 import io.corduroy.broker.state.transaction.Transaction;
 import io.corduroy.protocol.BranchId;
 import io.corduroy.protocol.LaneRange;
@@ -28,7 +28,7 @@ class StreamedCheckpointTest {
     private static final int RELEASED = 4_100;
     private static final int DELAYED = 40;
     private static final long DELAY_MS = 60_000;
-    private static final Liveness UNCOUNTED = new Liveness() {
+    private static final LiveRecordCounter UNCOUNTED = new LiveRecordCounter() {
         @Override
         public void addLive(long batchPosition) {}
 

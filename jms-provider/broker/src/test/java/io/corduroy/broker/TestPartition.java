@@ -9,7 +9,7 @@ import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.broker.record.RecordWriter;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.StateReader;
-import io.corduroy.broker.state.message.Liveness;
+import io.corduroy.broker.state.message.LiveRecordCounter;
 import io.corduroy.broker.storage.RestoredLog;
 import io.corduroy.log.CheckpointTask;
 import io.corduroy.log.Durability;
@@ -261,7 +261,7 @@ final class TestPartition implements PartitionShell {
         return forwarder;
     }
 
-    private final class Committed implements Replication {
+    private final class Committed implements ReplicationStatus {
         @Override
         public int level() {
             return level;
@@ -287,7 +287,7 @@ final class TestPartition implements PartitionShell {
     PartitionState rebuilt(SimulatedDisk from) {
         try {
             OpenedLog opened = PartitionLog.open(from.storage().directory("log"), logConfig);
-            Liveness none = new Liveness() {
+            LiveRecordCounter none = new LiveRecordCounter() {
                 @Override
                 public void addLive(long batchPosition) {}
 
@@ -395,9 +395,9 @@ final class TestPartition implements PartitionShell {
     void plant(ByteBuffer... records) {
         settle();
         for (ByteBuffer record : records) {
-            log.append(nowMs, record, Durability.FORCED);
+            log.append(nowMs, record, Durability.FSYNCED);
         }
-        for (FlushTask task = log.takeForcedFlush(); task != null; task = log.takeForcedFlush()) {
+        for (FlushTask task = log.takeFsyncFlush(); task != null; task = log.takeFsyncFlush()) {
             try {
                 log.onFlushed(task.run());
             } catch (IOException e) {

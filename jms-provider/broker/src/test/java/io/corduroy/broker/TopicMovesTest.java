@@ -12,7 +12,7 @@ import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.MessageIdentity;
 import io.corduroy.protocol.Origin;
-import io.corduroy.protocol.ShareLayout;
+import io.corduroy.protocol.QueueLayout;
 import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
@@ -60,7 +60,7 @@ class TopicMovesTest {
         }
 
         @Override
-        public void openShares(DestinationName name, Consumer<Reply> whenEnded) {
+        public void openQueuePartitions(DestinationName name, Consumer<Reply> whenEnded) {
             throw new AssertionError();
         }
 
@@ -76,12 +76,13 @@ class TopicMovesTest {
         }
 
         @Override
-        public void checkShare(DestinationName queue, int number, Consumer<Optional<String>> whenEnded) {
+        public void checkQueuePartition(DestinationName queue, int number, Consumer<Optional<String>> whenEnded) {
             throw new AssertionError();
         }
 
         @Override
-        public void readFullestShare(DestinationName queue, Consumer<Optional<Map<String, String>>> whenEnded) {
+        public void readFullestQueuePartition(
+                DestinationName queue, Consumer<Optional<Map<String, String>>> whenEnded) {
             throw new AssertionError();
         }
     }
@@ -145,9 +146,9 @@ class TopicMovesTest {
         forget(publisher);
 
         assertThat(mayHaveSubscribed()).isTrue();
-        assertThat(ShareLayout.textIn(
+        assertThat(QueueLayout.textIn(
                         publisher.take(ServerFrame.DestinationOpened.class).settings()))
-                .isEqualTo(ShareLayout.OF_GATHERED.text());
+                .isEqualTo(QueueLayout.OF_GATHERED.text());
         assertThat(hasMoved(unmatched)).isFalse();
         partition.assertRebuilt();
     }

@@ -2,7 +2,7 @@ package io.corduroy.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.corduroy.protocol.ShareLayout;
+import io.corduroy.protocol.QueueLayout;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -31,7 +31,7 @@ class WideStreamTest {
                 .rows("topic.layout", Map.of("name", "wide"))
                 .get(0);
 
-        assertThat(ShareLayout.homeIdIn(ShareLayout.idIn(ShareLayout.textIn(row))))
+        assertThat(QueueLayout.homeIdIn(QueueLayout.idIn(QueueLayout.textIn(row))))
                 .hasValue(Integer.parseInt(row.getOrDefault("topic-id", "")));
         partition.assertRebuilt();
     }

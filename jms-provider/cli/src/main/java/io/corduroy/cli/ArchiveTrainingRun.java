@@ -6,7 +6,6 @@ import io.corduroy.server.Node;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
-import java.nio.file.Path;
 import java.util.List;
 import picocli.CommandLine;
 
@@ -41,17 +40,5 @@ public final class ArchiveTrainingRun {
         if (status != ExitCode.OK) {
             throw new IllegalStateException("\"" + String.join(" ", command) + "\" ended with status " + status);
         }
-    }
-
-    /** The command line that runs it and writes the archive. */
-    public static List<String> watched(Path java, Path jar, Path archive, Path data) {
-        return List.of(
-                java.toString(),
-                "-XX:ArchiveClassesAtExit=" + archive,
-                "-XX:TieredStopAtLevel=1", // the archive holds no compiled code
-                "-cp",
-                jar.toString(),
-                ArchiveTrainingRun.class.getName(),
-                data.toString());
     }
 }

@@ -1,14 +1,14 @@
 package io.corduroy.cli;
 
-import io.corduroy.cli.admin.AdminCall;
+import io.corduroy.cli.admin.VerbCommand;
 import io.corduroy.cli.message.MessagePeek;
 import io.corduroy.cli.message.StreamRead;
 import java.util.Set;
+import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
-import picocli.CommandLine;
 
 /** Refuses the empty argument that an unset shell variable leaves, before it can select everything or a default. */
 final class EmptyArguments {
@@ -58,7 +58,7 @@ final class EmptyArguments {
     }
 
     private static boolean isFilter(String name, CommandLine command) {
-        boolean reads = (command.getCommand() instanceof AdminCall call && call.verb.isReadOnly())
+        boolean reads = (command.getCommand() instanceof VerbCommand call && call.verb.isReadOnly())
                 || command.getCommand() instanceof MessagePeek
                 || command.getCommand() instanceof StreamRead;
         return reads

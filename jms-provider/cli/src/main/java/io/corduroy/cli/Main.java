@@ -25,6 +25,7 @@ import java.io.PrintWriter;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.function.Predicate;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.Model.CommandSpec;
@@ -32,7 +33,6 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.UnmatchedArgumentException;
-import picocli.CommandLine;
 
 /** The {@code corduroy} command. */
 @Command(
@@ -77,8 +77,8 @@ public final class Main implements Runnable {
             Migrate.class,
             MigrateConfig.class,
             LogCommand.class,
-            Completion.class,
-            Help.class);
+            CompletionCommand.class,
+            HelpCommand.class);
 
     /** These describe the other commands. */
     private static final List<String> NEED_ALL = List.of("help", "completion");

@@ -11,7 +11,7 @@ import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.codec.ProtocolCodec;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.Frame;
-import io.corduroy.server.link.FrontDoor;
+import io.corduroy.server.link.ClientAcceptor;
 import io.corduroy.server.link.LinkContext;
 import io.corduroy.server.login.Authenticator;
 import io.corduroy.transport.CloseReason;
@@ -41,7 +41,7 @@ class AbandonedLoginTest {
         logger.addAppender(audit);
         try (Loops loops = Loops.start("test", 1)) {
             Loop loop = loops.all().get(0);
-            FrontDoor acceptor = acceptor();
+            ClientAcceptor acceptor = acceptor();
             InVmTransport<Frame> transport = new InVmTransport<>(codec, LinkOptions.defaults());
             transport.listen("node", loops, acceptor::acceptInVm);
             Link<Frame> link = transport.connect(loop, "node", new WrongPassword());
@@ -62,18 +62,18 @@ class AbandonedLoginTest {
                 .anyMatch(line -> line.matches(".*DENIED user=.eve.*authentication failed.*"));
     }
 
-    private FrontDoor acceptor() {
+    private ClientAcceptor acceptor() {
         Authenticator slow = login -> {
             checking.countDown();
             return verdict;
         };
-        return new FrontDoor(
+        return new ClientAcceptor(
                 new LinkContext(
                         1,
                         codec,
                         () -> new MetadataImage(1, List.of()),
                         Optional::empty,
-                        LinkContext.ClusterDoor.NONE,
+                        LinkContext.ClusterAcceptor.NONE,
                         List.of(),
                         slow,
                         true,

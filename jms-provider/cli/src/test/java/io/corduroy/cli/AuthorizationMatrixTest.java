@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.corduroy.broker.access.Right;
-import io.corduroy.cli.command.Credentials;
+import io.corduroy.cli.command.CredentialOptions;
 import io.corduroy.cli.command.ExitCode;
 import io.corduroy.cli.server.UrlSource;
 import io.corduroy.client.AdminConnection;
@@ -714,7 +714,7 @@ class AuthorizationMatrixTest {
     /** Returns the denial; a permitted request may fail for another reason. */
     private String mirrorCall(String user, MirrorRequest request) {
         String url = server.url + "?user=" + user.replace("+", "%2B") + "&password=" + SecuredNode.PASSWORD;
-        UrlSource source = new UrlSource(url, new Credentials());
+        UrlSource source = new UrlSource(url, new CredentialOptions());
         BlockingQueue<SourceLink.Event> events = new LinkedBlockingQueue<>();
         try {
             SourceLink link = new SourceLink(source, source.addresses().get(0), loops.next(), events::add);

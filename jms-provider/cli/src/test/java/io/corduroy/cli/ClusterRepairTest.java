@@ -4,14 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.cli.command.ExitCode;
 import io.corduroy.harness.Await;
-import io.corduroy.harness.ClusterBuilder.Place;
 import io.corduroy.harness.ClusterBuilder;
+import io.corduroy.harness.ClusterBuilder.Place;
 import io.corduroy.harness.Delay;
 import io.corduroy.harness.InProcessNodes;
 import io.corduroy.server.Node;
+import io.corduroy.server.cluster.ClusterHealth;
 import io.corduroy.server.cluster.ClusterHealth.ReplicaHealth;
 import io.corduroy.server.cluster.ClusterHealth.ReplicaState;
-import io.corduroy.server.cluster.ClusterHealth;
 import io.corduroy.server.config.NodeConfig;
 import java.io.IOException;
 import java.io.InputStream;

@@ -63,8 +63,8 @@ class CopiedMessagesTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 5})
-    void aRetryReturnsTheDeadLetterOfAForkToTheFork(int shares) throws Exception {
-        run(AdminVerb.QUEUE_CREATE, "name=orders max-deliveries=1 partitions=" + shares);
+    void aRetryReturnsTheDeadLetterOfAForkToTheFork(int queuePartitions) throws Exception {
+        run(AdminVerb.QUEUE_CREATE, "name=orders max-deliveries=1 partitions=" + queuePartitions);
         byte[] body = new byte[1_200_000];
         BytesMessage sent = session.createBytesMessage();
         sent.writeBytes(body);
@@ -148,8 +148,8 @@ class CopiedMessagesTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 5})
-    void aRetryReturnsAMessageThatWasMovedOutOfAForkToTheFork(int shares) throws Exception {
-        run(AdminVerb.QUEUE_CREATE, "name=orders partitions=" + shares);
+    void aRetryReturnsAMessageThatWasMovedOutOfAForkToTheFork(int queuePartitions) throws Exception {
+        run(AdminVerb.QUEUE_CREATE, "name=orders partitions=" + queuePartitions);
         run(AdminVerb.QUEUE_CREATE, "name=parked");
         session.createProducer(session.createQueue("orders")).send(session.createMessage());
         run(AdminVerb.QUEUE_FORK, "name=orders new=trial");

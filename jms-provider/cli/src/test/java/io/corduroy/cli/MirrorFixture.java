@@ -2,7 +2,7 @@ package io.corduroy.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.corduroy.cli.command.Credentials;
+import io.corduroy.cli.command.CredentialOptions;
 import io.corduroy.cli.server.UrlSource;
 import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.harness.Await;
@@ -51,7 +51,9 @@ public abstract class MirrorFixture {
                     .withAssignment("mirror.interval=50ms")
                     .withAssignment("mirror.metrics-address=127.0.0.1:" + metricsPort));
             result = new FutureTask<>(() -> node.run(
-                    new UrlSource(url, new Credentials()), () -> {}, () -> System.currentTimeMillis() + clockOffsetMs));
+                    new UrlSource(url, new CredentialOptions()),
+                    () -> {},
+                    () -> System.currentTimeMillis() + clockOffsetMs));
             new Thread(result, "mirror").start();
             running.push(this);
         }

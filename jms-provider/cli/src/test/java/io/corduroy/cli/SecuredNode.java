@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.broker.state.selector.SelectorProgress.Verdict;
 import io.corduroy.client.CorduroyConnectionFactory;
-import io.corduroy.gateway.Login;
 import io.corduroy.server.Node;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.login.Authentication;

@@ -9,7 +9,7 @@ import io.corduroy.client.CorduroyXAConnectionFactory;
 import io.corduroy.harness.Delay;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.ShareLayout;
+import io.corduroy.protocol.QueueLayout;
 import io.corduroy.protocol.stream.Streams;
 import io.corduroy.server.EmbeddedBroker;
 import jakarta.jms.Connection;
@@ -154,9 +154,9 @@ class StreamsTest {
                 "JMSXGroupID",
                 IntStream.range(0, 99)
                         .mapToObj(i -> "key" + i)
-                        .filter(key ->
-                                ShareLayout.shareOfKey(new DestinationName(DestinationName.Kind.TOPIC, "s"), key, 3)
-                                        == 2)
+                        .filter(key -> QueueLayout.queuePartitionOfKey(
+                                        new DestinationName(DestinationName.Kind.TOPIC, "s"), key, 3)
+                                == 2)
                         .findFirst()
                         .orElseThrow());
         sent.setLongProperty(Streams.OFFSET_PROPERTY, 99); // as by a program that copies all properties

@@ -70,7 +70,7 @@ import static io.corduroy.protocol.VerbSpec.Access.VISIBLE_ROWS;
 import static io.corduroy.protocol.VerbSpec.Budget.CHARGED;
 import static io.corduroy.protocol.VerbSpec.Budget.FREE;
 import static io.corduroy.protocol.VerbSpec.Route.EACH_LOG;
-import static io.corduroy.protocol.VerbSpec.Route.EACH_SHARE;
+import static io.corduroy.protocol.VerbSpec.Route.EACH_QUEUE_PARTITION;
 import static io.corduroy.protocol.VerbSpec.Route.MERGED_LIST;
 import static io.corduroy.protocol.VerbSpec.Route.SERVICE;
 import static io.corduroy.protocol.VerbSpec.Route.STEPS;
@@ -444,7 +444,9 @@ public enum AdminVerb {
     QUEUE_DIAGNOSE(
             "queue.diagnose",
             "Explain why a queue's messages are not being consumed.",
-            reads(ONE_QUEUE, MANAGE_OR_MONITOR, EACH_SHARE, FREE).requires(NAME).returns(Columns.QUEUE_DIAGNOSE)),
+            reads(ONE_QUEUE, MANAGE_OR_MONITOR, EACH_QUEUE_PARTITION, FREE)
+                    .requires(NAME)
+                    .returns(Columns.QUEUE_DIAGNOSE)),
     /** Each message moves atomically. A row per original destination. */
     MESSAGE_RETRY(
             "message.retry",
@@ -457,7 +459,7 @@ public enum AdminVerb {
     STREAM_OFFSETS(
             "stream.describe",
             "Show the offsets of a stream's partitions.",
-            reads(ONE_TOPIC, DESCRIBE, EACH_SHARE, CHARGED)
+            reads(ONE_TOPIC, DESCRIBE, EACH_QUEUE_PARTITION, CHARGED)
                     .requires(NAME)
                     .accepts(AT)
                     .returns(Columns.STREAM_OFFSETS)),
@@ -465,7 +467,9 @@ public enum AdminVerb {
     STREAM_LAG(
             "stream.lag",
             "Show the lag of a stream's durable subscriptions.",
-            reads(ONE_TOPIC, DESCRIBE, EACH_SHARE, CHARGED).requires(NAME).returns(Columns.STREAM_LAG)),
+            reads(ONE_TOPIC, DESCRIBE, EACH_QUEUE_PARTITION, CHARGED)
+                    .requires(NAME)
+                    .returns(Columns.STREAM_LAG)),
     /** A row per topic. Only the given partition is queried, or else the home of the given name. An unknown topic has no row. */
     TOPIC_LAYOUT(
             "topic.layout",

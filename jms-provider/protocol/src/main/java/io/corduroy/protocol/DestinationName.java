@@ -7,22 +7,22 @@ import org.jspecify.annotations.Nullable;
  *
  * @param kind queue or topic, temporary or not
  * @param name 1 to 1,024 characters
- * @param share which share of a destination with an explicit {@link ShareLayout} is meant; 0 for the first share and for the
- *     destination as a whole
+ * @param queuePartition which queue partition of a destination with an explicit {@link QueueLayout} is meant; 0 for the
+ *     first queue partition and for the destination as a whole
  */
-public record DestinationName(Kind kind, String name, int share) implements Comparable<DestinationName> {
+public record DestinationName(Kind kind, String name, int queuePartition) implements Comparable<DestinationName> {
 
-    /** Added to the encoded kind if a share number follows the name. */
-    public static final int SHARE_FLAG = 0x40;
+    /** Added to the encoded kind if a queue partition number follows the name. */
+    public static final int QUEUE_PARTITION_FLAG = 0x40;
 
     /** A destination as applications name it. */
     public DestinationName(Kind kind, String name) {
         this(kind, name, 0);
     }
 
-    /** Another share of the same destination. */
-    public DestinationName withShare(int other) {
-        return other == share ? this : new DestinationName(kind, name, other);
+    /** Another queue partition of the same destination. */
+    public DestinationName withQueuePartition(int other) {
+        return other == queuePartition ? this : new DestinationName(kind, name, other);
     }
 
     /** The kind of a destination. The ordinals are part of the protocol and the log. */
@@ -69,20 +69,20 @@ public record DestinationName(Kind kind, String name, int share) implements Comp
     public boolean equals(@Nullable Object other) {
         return other instanceof DestinationName that
                 && kind == that.kind
-                && share == that.share
+                && queuePartition == that.queuePartition
                 && name.equals(that.name);
     }
 
     @Override
     public int hashCode() {
-        return 31 * name.hashCode() + share;
+        return 31 * name.hashCode() + queuePartition;
     }
 
     @Override
     public int compareTo(DestinationName other) {
         int byKind = kind.compareTo(other.kind);
         int byName = byKind != 0 ? byKind : name.compareTo(other.name);
-        return byName != 0 ? byName : Integer.compare(share, other.share);
+        return byName != 0 ? byName : Integer.compare(queuePartition, other.queuePartition);
     }
 
     @Override

@@ -174,14 +174,14 @@ public enum DestinationSetting {
     /** {@link DestinationSettings#partitions()}. */
     PARTITIONS(
             "partitions",
-            "1 to " + ShareLayout.MAX_SHARES,
+            "1 to " + QueueLayout.MAX_QUEUE_PARTITIONS,
             "Number of partitions of a queue (up to 64) or stream. Each session and each message group uses one. A stream's count can be"
                     + " raised; a queue's can be changed while it is empty and has no consumers.",
             settings -> String.valueOf(settings.partitions()),
             (text, draft) -> {
                 OptionalLong number = SettingText.parseNumber(text);
                 number.ifPresent(value -> draft.partitions = (int) value);
-                return within(number, 1, ShareLayout.MAX_SHARES);
+                return within(number, 1, QueueLayout.MAX_QUEUE_PARTITIONS);
             }),
     /** {@link DestinationSettings#paused()}. */
     PAUSED(
@@ -202,7 +202,7 @@ public enum DestinationSetting {
             DestinationSettings::layout,
             (text, draft) -> {
                 draft.layout = text;
-                return ShareLayout.isValid(text);
+                return QueueLayout.isValid(text);
             }),
     /** {@link DestinationSettings#stream()}. */
     STREAM(

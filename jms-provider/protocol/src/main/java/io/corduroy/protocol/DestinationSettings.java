@@ -21,9 +21,10 @@ import java.util.Map;
  * @param retentionBytes maximum size of retained acknowledged messages; 0: no size limit. Nothing is retained if both
  *     limits are 0; otherwise the oldest messages are removed when either is exceeded
  * @param duplicateIds size of the duplicate detection cache; 0: none
- * @param partitions the number of shares of a queue or stream; other topics, temporary and exclusive queues have one
+ * @param partitions the number of queue partitions of a queue or stream; other topics, temporary and exclusive queues
+ *     have one
  * @param paused whether dispatch to consumers is suspended
- * @param layout the log partition of each share, see {@link ShareLayout}; empty if the name decides
+ * @param layout the log partition of each queue partition, see {@link QueueLayout}; empty if the name decides
  * @param stream whether a topic is a stream; fixed at creation
  * @param redeliveryBlocking whether a consumer gets no later message while one that it returned waits for its
  *     redelivery delay

@@ -28,10 +28,10 @@ public interface EmbeddedNodes {
      * @throws IOException if the directory is locked by another process, is not writable or has a damaged log
      * @throws IllegalArgumentException if an option is unknown or out of range; the message suggests a correction
      */
-    Share open(String directory, Map<String, String> options) throws IOException;
+    Handle open(String directory, Map<String, String> options) throws IOException;
 
     /** A reference-counted handle to a running node. */
-    interface Share extends AutoCloseable {
+    interface Handle extends AutoCloseable {
 
         /**
          * Starts to open an in-VM link to the node, like {@link io.corduroy.transport.InVmTransport#connect}.

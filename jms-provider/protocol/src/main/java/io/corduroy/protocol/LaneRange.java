@@ -15,7 +15,7 @@ public record LaneRange(int lane, long firstSequence, long lastSequence) {
     public static final int LANES = 30;
 
     /** The first lane that does not survive a restart. */
-    public static final int FIRST_VOLATILE = 10;
+    public static final int FIRST_TRANSIENT = 10;
 
     /** The first lane for persistent messages without a durable subscription. */
     public static final int FIRST_PERSISTENT_FOR_NOBODY = 20;

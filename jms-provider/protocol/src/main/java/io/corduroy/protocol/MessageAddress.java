@@ -12,13 +12,13 @@ import java.util.zip.CRC32C;
 /**
  * Names one message of a destination, which its JMSMessageID does not: copies share that. Users see it as opaque text. Internal.
  *
- * @param share the queue or stream partition
+ * @param queuePartition the queue or stream partition
  * @param lane its lane there
  * @param sequence in that lane; for a delayed message, the number that a browser gets instead
  * @param check tells the message from one that takes its place, as in a queue that was deleted and created again
  * @param delayed whether it is among the delayed messages
  */
-public record MessageAddress(int share, int lane, long sequence, int check, boolean delayed) {
+public record MessageAddress(int queuePartition, int lane, long sequence, int check, boolean delayed) {
     /** The most that one request may name. */
     public static final int MAX_PER_REQUEST = 1_000;
 
@@ -61,6 +61,7 @@ public record MessageAddress(int share, int lane, long sequence, int check, bool
 
     @Override
     public String toString() {
-        return share + ":" + lane + ":" + sequence + ":" + HexFormat.of().toHexDigits(check) + (delayed ? DELAYED : "");
+        return queuePartition + ":" + lane + ":" + sequence + ":"
+                + HexFormat.of().toHexDigits(check) + (delayed ? DELAYED : "");
     }
 }

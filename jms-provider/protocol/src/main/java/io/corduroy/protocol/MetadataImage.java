@@ -111,8 +111,8 @@ public record MetadataImage(long version, List<PartitionInfo> partitions, int ha
      * @param wanted the {@code partitions} setting at its home partition
      * @throws IllegalStateException if the image has no partitions
      */
-    public Spread spreadOf(DestinationName destination, int wanted) {
-        return Spread.of(partitionOf(destination), wanted, hashModulus);
+    public PartitionSet partitionSetOf(DestinationName destination, int wanted) {
+        return PartitionSet.of(partitionOf(destination), wanted, hashModulus);
     }
 
     /**

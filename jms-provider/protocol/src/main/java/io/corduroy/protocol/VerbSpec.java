@@ -53,7 +53,7 @@ public final class VerbSpec {
         /** To every log partition; {@code ListRows} merges, sorts and limits the rows. */
         MERGED_LIST,
         /** To every partition of its queue or stream. */
-        EACH_SHARE,
+        EACH_QUEUE_PARTITION,
         /** Through its own steps in {@code AdminOperation}. */
         STEPS
     }

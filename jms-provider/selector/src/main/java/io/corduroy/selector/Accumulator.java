@@ -6,24 +6,24 @@ import org.jspecify.annotations.Nullable;
 final class Accumulator extends Number {
     private static final long serialVersionUID = 1L;
 
-    private Promotion type = Promotion.INT;
+    private NumericPromotion type = NumericPromotion.INT;
     private long exact;
     private double approximate;
 
-    Promotion type() {
+    NumericPromotion type() {
         return type;
     }
 
     /** Stores {@code left operator right}. Returns this, null for unknown, or {@link Operand#NO_NUMBER}. */
     @Nullable
     Object set(Arithmetic operator, Object left, Object right) {
-        Promotion common = Promotion.of(left, right);
-        if (common == Promotion.NONE) {
+        NumericPromotion common = NumericPromotion.of(left, right);
+        if (common == NumericPromotion.NONE) {
             return Operand.NO_NUMBER;
         }
         Number a = (Number) left;
         Number b = (Number) right;
-        boolean isExact = common == Promotion.INT || common == Promotion.LONG;
+        boolean isExact = common == NumericPromotion.INT || common == NumericPromotion.LONG;
         if (isExact && operator.divides() && b.longValue() == 0) {
             return null; // division by zero is unknown, like SQL's NULL
         }
@@ -38,7 +38,7 @@ final class Accumulator extends Number {
 
     /** Stores a number or its negation, after unary promotion, and returns this. */
     Accumulator setSigned(boolean negative, Number number) {
-        Promotion promoted = Promotion.of(number);
+        NumericPromotion promoted = NumericPromotion.of(number);
         return switch (promoted) {
             case INT -> setExact(promoted, negative ? -number.intValue() : number.intValue());
             case LONG -> setExact(promoted, negative ? -number.longValue() : number.longValue());
@@ -48,20 +48,20 @@ final class Accumulator extends Number {
         };
     }
 
-    private Accumulator setExact(Promotion newType, long value) {
+    private Accumulator setExact(NumericPromotion newType, long value) {
         type = newType;
         exact = value;
         return this;
     }
 
-    private Accumulator setApproximate(Promotion newType, double value) {
+    private Accumulator setApproximate(NumericPromotion newType, double value) {
         type = newType;
         approximate = value;
         return this;
     }
 
     private boolean isExact() {
-        return type == Promotion.INT || type == Promotion.LONG;
+        return type == NumericPromotion.INT || type == NumericPromotion.LONG;
     }
 
     @Override

@@ -59,7 +59,8 @@ sealed interface Condition extends Expression {
             Object rightValue = leftValue == null ? null : right.value(view, state);
             return converts
                     ? relation.test(
-                            Conversion.toTypeOf(rightValue, leftValue), Conversion.toTypeOf(leftValue, rightValue))
+                            StringConversion.toTypeOf(rightValue, leftValue),
+                            StringConversion.toTypeOf(leftValue, rightValue))
                     : relation.test(leftValue, rightValue);
         }
     }

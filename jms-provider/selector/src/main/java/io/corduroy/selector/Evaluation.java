@@ -99,7 +99,7 @@ public final class Evaluation {
             return known;
         }
         workLeft -= comparison.left().value(view, this) instanceof CharSequence text ? text.length() : 0;
-        workLeft -= comparison.converts() ? Conversion.COST : 0;
+        workLeft -= comparison.converts() ? StringConversion.COST : 0;
         Truth truth = comparison.test(view, this);
         results[slot] = truth;
         return truth;

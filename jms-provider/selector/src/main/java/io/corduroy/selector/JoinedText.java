@@ -34,15 +34,15 @@ final class JoinedText implements CharSequence {
 
     /** Java's notation. Replicas cannot use {@code Double.toString}, whose digits depend on the Java version. */
     private static String textOf(Number number) {
-        Promotion type = Promotion.of(number);
-        if (type == Promotion.INT || type == Promotion.LONG) {
+        NumericPromotion type = NumericPromotion.of(number);
+        if (type == NumericPromotion.INT || type == NumericPromotion.LONG) {
             return Long.toString(number.longValue());
         }
         double value = number.doubleValue();
         if (value == 0 || !Double.isFinite(value)) {
             return Double.toString(value);
         }
-        BigDecimal decimal = shortest(value, type == Promotion.FLOAT);
+        BigDecimal decimal = shortest(value, type == NumericPromotion.FLOAT);
         int exponent = decimal.precision() - decimal.scale() - 1;
         boolean isPlain = exponent >= -3 && exponent < 7;
         BigDecimal shown = (isPlain ? decimal : decimal.scaleByPowerOfTen(-exponent)).stripTrailingZeros();

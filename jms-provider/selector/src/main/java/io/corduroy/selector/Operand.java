@@ -84,7 +84,7 @@ sealed interface Operand extends Expression {
             if (value == null) {
                 return null;
             }
-            if (Promotion.of(value) == Promotion.NONE) {
+            if (NumericPromotion.of(value) == NumericPromotion.NONE) {
                 return NO_NUMBER;
             }
             return state.accumulator(accumulator).setSigned(negative, (Number) value);

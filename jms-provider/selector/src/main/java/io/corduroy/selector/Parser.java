@@ -1,10 +1,10 @@
 package io.corduroy.selector;
 
-import static io.corduroy.selector.Roles.comparable;
-import static io.corduroy.selector.Roles.condition;
-import static io.corduroy.selector.Roles.number;
-import static io.corduroy.selector.Roles.operand;
-import static io.corduroy.selector.Roles.ordered;
+import static io.corduroy.selector.ExpressionRoles.comparable;
+import static io.corduroy.selector.ExpressionRoles.condition;
+import static io.corduroy.selector.ExpressionRoles.number;
+import static io.corduroy.selector.ExpressionRoles.operand;
+import static io.corduroy.selector.ExpressionRoles.ordered;
 
 import io.corduroy.selector.Token.Kind;
 import java.util.ArrayList;
@@ -73,7 +73,7 @@ final class Parser {
     private boolean searches;
 
     Parser(String text) throws SelectorException {
-        Prefixes prefixes = Prefixes.of(text);
+        SelectorPrefixes prefixes = SelectorPrefixes.of(text);
         converts = prefixes.convertsStrings();
         lexer = new Lexer(text.substring(prefixes.length()), prefixes.allowsHyphens());
         token = lexer.next();
@@ -258,8 +258,8 @@ final class Parser {
     }
 
     private Condition comparison(Operand left, Relation relation, Operand right) {
-        boolean converting = converts && Conversion.appliesTo(left) && Conversion.appliesTo(right);
-        steps += converting ? Conversion.COST / Selector.COST_PER_STEP : 0;
+        boolean converting = converts && StringConversion.appliesTo(left) && StringConversion.appliesTo(right);
+        steps += converting ? StringConversion.COST / Selector.COST_PER_STEP : 0;
         Condition.Comparison comparison =
                 new Condition.Comparison(comparedWith(left, right), relation, comparedWith(right, left), converting);
         return converting || (canBeLong(left) && canBeLong(right))
@@ -313,7 +313,7 @@ final class Parser {
     }
 
     private Condition in(Expression left, int column) throws SelectorException {
-        Operand identifier = Roles.identifier(left, column, "IN");
+        Operand identifier = ExpressionRoles.identifier(left, column, "IN");
         advance();
         expect(Kind.OPEN, "( and strings after IN");
         List<String> strings = new ArrayList<>();

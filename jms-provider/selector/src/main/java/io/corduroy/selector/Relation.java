@@ -47,8 +47,8 @@ enum Relation {
     }
 
     private boolean testNumbers(Object left, Object right) {
-        Promotion common = Promotion.of(left, right);
-        if (common == Promotion.NONE) {
+        NumericPromotion common = NumericPromotion.of(left, right);
+        if (common == NumericPromotion.NONE) {
             return false;
         }
         Number a = (Number) left;

@@ -14,11 +14,11 @@ public final class ControlledBroker implements AutoCloseable {
 
     private static final Duration LONGEST_STEP = Duration.ofDays(365_000);
 
-    private final SharedNodes.NodeShare share;
+    private final SharedNodes.NodeHandle handle;
     private final String url;
 
-    private ControlledBroker(SharedNodes.NodeShare share, String url) {
-        this.share = share;
+    private ControlledBroker(SharedNodes.NodeHandle handle, String url) {
+        this.handle = handle;
         this.url = url;
     }
 
@@ -30,7 +30,7 @@ public final class ControlledBroker implements AutoCloseable {
      */
     public static ControlledBroker start(Path directory, Map<String, String> settings) throws IOException {
         return new ControlledBroker(
-                SharedNodes.share(
+                SharedNodes.openEmbedded(
                         directory.toAbsolutePath().toString(), EmbeddedBroker.withoutDirectory(settings), true),
                 EmbeddedBroker.urlOf(directory));
     }
@@ -42,7 +42,7 @@ public final class ControlledBroker implements AutoCloseable {
 
     /** The broker's time: the system's plus all advances. */
     public Instant now() {
-        return Instant.ofEpochMilli(share.shared().wallClockMs());
+        return Instant.ofEpochMilli(handle.shared().wallClockMs());
     }
 
     /**
@@ -56,7 +56,7 @@ public final class ControlledBroker implements AutoCloseable {
             throw new IllegalArgumentException(
                     "cannot advance the clock by " + duration + "; expected 0 to " + LONGEST_STEP.toDays() + " days");
         }
-        share.shared().advanceClock(duration.toMillis());
+        handle.shared().advanceClock(duration.toMillis());
     }
 
     /**
@@ -65,12 +65,12 @@ public final class ControlledBroker implements AutoCloseable {
      * @throws IOException if recovery fails
      */
     public void restart() throws IOException {
-        share.shared().restart();
+        handle.shared().restart();
     }
 
     /** Stops the broker and releases its directory, even if connections are open. Idempotent. */
     @Override
     public void close() {
-        share.terminate();
+        handle.terminate();
     }
 }

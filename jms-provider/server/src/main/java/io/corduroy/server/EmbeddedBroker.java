@@ -21,11 +21,11 @@ public final class EmbeddedBroker implements AutoCloseable {
 
     private static final String SCHEME = "corduroy:embedded:";
 
-    private final SharedNodes.NodeShare share;
+    private final SharedNodes.NodeHandle handle;
     private final String url;
 
-    private EmbeddedBroker(SharedNodes.NodeShare share, String url) {
-        this.share = share;
+    private EmbeddedBroker(SharedNodes.NodeHandle handle, String url) {
+        this.handle = handle;
         this.url = url;
     }
 
@@ -43,7 +43,7 @@ public final class EmbeddedBroker implements AutoCloseable {
                             + " or start the broker on that directory");
         }
         String name = named.computeIfAbsent("name", key -> UUID.randomUUID().toString());
-        return new EmbeddedBroker(SharedNodes.share("", named, false), SCHEME + "?node.name=" + encode(name));
+        return new EmbeddedBroker(SharedNodes.openEmbedded("", named, false), SCHEME + "?node.name=" + encode(name));
     }
 
     /**
@@ -55,7 +55,7 @@ public final class EmbeddedBroker implements AutoCloseable {
      */
     public static EmbeddedBroker onDirectory(Path directory, Map<String, String> settings) throws IOException {
         return new EmbeddedBroker(
-                SharedNodes.share(directory.toAbsolutePath().toString(), withoutDirectory(settings), false),
+                SharedNodes.openEmbedded(directory.toAbsolutePath().toString(), withoutDirectory(settings), false),
                 urlOf(directory));
     }
 
@@ -84,42 +84,42 @@ public final class EmbeddedBroker implements AutoCloseable {
 
     /** The {@code bootstrap.servers} value for Kafka clients; empty without {@code kafka.address}. */
     public Optional<String> kafkaAddress() {
-        return share.shared().node().kafkaAddress();
+        return handle.shared().node().kafkaAddress();
     }
 
     /** The {@code host:port} that the OpenWire listener is bound to; empty without {@code openwire.address}. */
     public Optional<String> openWireAddress() {
-        return share.shared().node().openWireAddress();
+        return handle.shared().node().openWireAddress();
     }
 
     /** The {@code host:port} that the AMQP listener is bound to; empty without {@code amqp.address}. */
     public Optional<String> amqpAddress() {
-        return share.shared().node().amqpAddress();
+        return handle.shared().node().amqpAddress();
     }
 
     /** The {@code host:port} that the STOMP listener is bound to; empty without {@code stomp.address}. */
     public Optional<String> stompAddress() {
-        return share.shared().node().stompAddress();
+        return handle.shared().node().stompAddress();
     }
 
     /** The {@code host:port} that the Artemis Core listener is bound to; empty without {@code artemis.address}. */
     public Optional<String> artemisAddress() {
-        return share.shared().node().artemisAddress();
+        return handle.shared().node().artemisAddress();
     }
 
     /** The first {@code host:port} that the WebSocket listener is bound to; empty without {@code websocket.address}. */
     public Optional<String> webSocketAddress() {
-        return share.shared().node().webSocketAddress();
+        return handle.shared().node().webSocketAddress();
     }
 
     /** The broker's metrics, with a binder for Micrometer. */
     public NodeMetrics metrics() {
-        return share.shared().node().metrics();
+        return handle.shared().node().metrics();
     }
 
     /** Stops the broker, at once if no connection is open and otherwise with the last one. Idempotent. */
     @Override
     public void close() {
-        share.release(false);
+        handle.release(false);
     }
 }

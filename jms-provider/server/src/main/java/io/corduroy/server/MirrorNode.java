@@ -1,6 +1,6 @@
 package io.corduroy.server;
 
-import io.corduroy.broker.storage.Promotion;
+import io.corduroy.broker.storage.PromotionKind;
 import io.corduroy.log.storage.FileStorage;
 import io.corduroy.log.storage.Storage;
 import io.corduroy.metadata.PartitionCounts;
@@ -9,11 +9,11 @@ import io.corduroy.server.config.ConfigException;
 import io.corduroy.server.config.MirrorSettings;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.config.Settings;
-import io.corduroy.server.directory.NodeIdentity.Kind;
 import io.corduroy.server.directory.NodeIdentity;
+import io.corduroy.server.directory.NodeIdentity.Kind;
 import io.corduroy.server.directory.NodeLogs;
-import io.corduroy.server.heap.HeapShares;
-import io.corduroy.server.lifecycle.Closeables;
+import io.corduroy.server.heap.PartitionHeap;
+import io.corduroy.server.lifecycle.CloseableStack;
 import io.corduroy.server.lifecycle.PartitionStart;
 import io.corduroy.server.lifecycle.StoredUsersGuard;
 import io.corduroy.server.login.Authenticator;
@@ -23,8 +23,8 @@ import io.corduroy.server.mirror.LogSettings;
 import io.corduroy.server.mirror.MirrorControl;
 import io.corduroy.server.mirror.MirrorProgress;
 import io.corduroy.server.mirror.MirrorRunner;
+import io.corduroy.server.mirror.MirrorSource;
 import io.corduroy.server.mirror.MirrorStore;
-import io.corduroy.server.mirror.Source;
 import io.corduroy.server.mirror.StoredCut;
 import io.corduroy.server.mirror.StoredSource;
 import io.corduroy.server.partition.PartitionRunner;
@@ -113,7 +113,7 @@ public final class MirrorNode implements AutoCloseable {
     }
 
     private LogSettings settingsFor(int partitions) {
-        NodeConfig fitted = HeapShares.fit(config, partitions);
+        NodeConfig fitted = PartitionHeap.fit(config, partitions);
         return new LogSettings(
                 NodeLogs.durableLog(fitted),
                 NodeLogs.transientLog(fitted),
@@ -129,12 +129,12 @@ public final class MirrorNode implements AutoCloseable {
      * @throws io.corduroy.server.mirror.HistoriesDifferException if the source is not the one that was mirrored so far
      * @throws io.corduroy.server.mirror.SourceRefusedException if it refuses the first login or request
      */
-    public Optional<Takeover> run(Source source, Runnable whenRunning) throws IOException, InterruptedException {
+    public Optional<Takeover> run(MirrorSource source, Runnable whenRunning) throws IOException, InterruptedException {
         return run(source, whenRunning, System::currentTimeMillis);
     }
 
     /** The same with another wall clock, by which the cuts are dated. */
-    public Optional<Takeover> run(Source source, Runnable whenRunning, LongSupplier wallClockMs)
+    public Optional<Takeover> run(MirrorSource source, Runnable whenRunning, LongSupplier wallClockMs)
             throws IOException, InterruptedException {
         ServerPreflight.requireUsable(config);
         Authenticator authenticator = Authenticators.of(config);
@@ -157,7 +157,7 @@ public final class MirrorNode implements AutoCloseable {
             }
         };
         MirrorRunner.Outcome outcome;
-        try (Closeables resources = new Closeables()) {
+        try (CloseableStack resources = new CloseableStack()) {
             Loops loops = resources.own("the event loop", Loops.start("corduroy-mirror", 1));
             MirrorRunner running = new MirrorRunner(
                     source,
@@ -178,7 +178,7 @@ public final class MirrorNode implements AutoCloseable {
         if (outcome == MirrorRunner.Outcome.STOPPED) {
             return Optional.empty();
         }
-        promote(outcome == MirrorRunner.Outcome.SWITCHED ? Promotion.SWITCH : Promotion.DISASTER);
+        promote(outcome == MirrorRunner.Outcome.SWITCHED ? PromotionKind.SWITCH : PromotionKind.DISASTER);
         handedOver = true;
         try {
             return Optional.of(serve(authenticator));
@@ -190,10 +190,10 @@ public final class MirrorNode implements AutoCloseable {
         }
     }
 
-    private void tryToStore(Source source) {
+    private void tryToStore(MirrorSource source) {
         try {
             source.stored().write(control.directory().resolve(StoredSource.CURRENT));
-            storage.forceDirectory();
+            storage.fsyncDirectory();
             sourceIsStored = true;
         } catch (IOException e) {
             LOG.debug("cannot store the source's URL", e); // a full disk, which the transfer reports
@@ -230,7 +230,8 @@ public final class MirrorNode implements AutoCloseable {
         }
     }
 
-    private void serveMetrics(MirrorRunner running, LongSupplier wallClockMs, Closeables resources) throws IOException {
+    private void serveMetrics(MirrorRunner running, LongSupplier wallClockMs, CloseableStack resources)
+            throws IOException {
         long startMs = running.nowMs();
         Supplier<MirrorMetrics.Snapshot> sample = () -> {
             MirrorProgress now = running.progress();
@@ -270,7 +271,7 @@ public final class MirrorNode implements AutoCloseable {
      *
      * @throws ConfigException if there is no cut yet
      */
-    public void promote(Promotion kind) throws IOException {
+    public void promote(PromotionKind kind) throws IOException {
         if (!store.stored().exists()) {
             throw new ConfigException("the mirror has no recovery point yet: its first copy is not complete");
         }
@@ -278,16 +279,16 @@ public final class MirrorNode implements AutoCloseable {
         Cut cut = stored.cut();
         control.releaseReserve();
         store.promote(kind, System.currentTimeMillis());
-        if (kind == Promotion.DISASTER) {
+        if (kind == PromotionKind.DISASTER) {
             rename(StoredSource.CURRENT, StoredSource.TO_FENCE);
         } else {
             storage.delete(StoredSource.CURRENT);
         }
-        storage.forceDirectory();
+        storage.fsyncDirectory();
         new NodeIdentity(node, new PartitionCounts(cut.hashModulus(), cut.active(), cut.created()), Kind.STANDALONE)
                 .write(storage);
         storage.delete(StoredCut.FILE);
-        if (kind == Promotion.SWITCH) {
+        if (kind == PromotionKind.SWITCH) {
             LOG.info("switch complete: the source is fenced for good, and its clients can resume here");
         } else {
             LOG.warn(

@@ -25,14 +25,14 @@ import io.corduroy.server.config.ListenAddress;
 import io.corduroy.server.config.LoginSettings;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.config.Settings;
+import io.corduroy.server.directory.DirectoryRestorer;
 import io.corduroy.server.directory.NodeIdentity;
 import io.corduroy.server.directory.NodeLogs;
-import io.corduroy.server.directory.Restoration;
-import io.corduroy.server.health.Isolation;
+import io.corduroy.server.health.IsolationNotice;
 import io.corduroy.server.heap.Heap;
-import io.corduroy.server.heap.HeapShares;
-import io.corduroy.server.heap.Share;
-import io.corduroy.server.lifecycle.Closeables;
+import io.corduroy.server.heap.HeapLimit;
+import io.corduroy.server.heap.PartitionHeap;
+import io.corduroy.server.lifecycle.CloseableStack;
 import io.corduroy.server.lifecycle.ClusterMember;
 import io.corduroy.server.lifecycle.FenceMarker;
 import io.corduroy.server.lifecycle.LoginWatch;
@@ -46,7 +46,7 @@ import io.corduroy.server.lifecycle.PartitionStart;
 import io.corduroy.server.lifecycle.ProblemCommands;
 import io.corduroy.server.lifecycle.StandalonePartitions;
 import io.corduroy.server.lifecycle.StoredUsersGuard;
-import io.corduroy.server.link.FrontDoor;
+import io.corduroy.server.link.ClientAcceptor;
 import io.corduroy.server.link.GrowingPartitions;
 import io.corduroy.server.link.LinkContext;
 import io.corduroy.server.listener.RemoteLinks;
@@ -59,16 +59,16 @@ import io.corduroy.server.metrics.NodeSnapshot;
 import io.corduroy.server.metrics.PartitionSnapshot;
 import io.corduroy.server.metrics.ScrapeCheck;
 import io.corduroy.server.metrics.Stalls;
-import io.corduroy.server.mirror.Source;
+import io.corduroy.server.mirror.MirrorSource;
 import io.corduroy.server.mirror.SourceFencer;
 import io.corduroy.server.mirror.StoredSource;
-import io.corduroy.server.offline.NodeAtRest;
+import io.corduroy.server.offline.OfflineNode;
 import io.corduroy.server.partition.DiskThreads;
 import io.corduroy.server.partition.MirrorGateway;
 import io.corduroy.server.partition.PartitionRunner;
 import io.corduroy.server.partition.SystemClock;
 import io.corduroy.server.port.ClientLinks;
-import io.corduroy.server.port.Exposure;
+import io.corduroy.server.port.ExposureCheck;
 import io.corduroy.server.port.ListenerProtocol;
 import io.corduroy.transport.InVmTransport;
 import io.corduroy.transport.Link;
@@ -108,13 +108,13 @@ public final class Node implements AutoCloseable {
     private static final String IN_VM_NAME = "node";
     private static final AtomicInteger NODES_SO_FAR = new AtomicInteger();
 
-    private final Closeables resources;
+    private final CloseableStack resources;
     private final NodeConfig config;
     private final NodeLoops loops;
     private final NodePartitions host;
     private final List<PartitionRunner> partitions;
     private final NodeMode mode;
-    private final FrontDoor acceptor;
+    private final ClientAcceptor acceptor;
     private final InternalClients internalClients;
     private final GroupLagSampler groupLags;
     private final AdminService administration;
@@ -141,7 +141,7 @@ public final class Node implements AutoCloseable {
     private boolean closed;
 
     private Node(
-            Closeables resources,
+            CloseableStack resources,
             NodeLoops loops,
             NodePartitions host,
             NodeMode mode,
@@ -152,11 +152,11 @@ public final class Node implements AutoCloseable {
         this.mode = mode;
         this.config = host.config();
         this.heap = Heap.of(config);
-        MemoryPool pool = new MemoryPool(heap.bytes(Share.TRANSIENT));
-        this.clientBuffers = HeapShares.clientBuffers(heap, pool);
+        MemoryPool pool = new MemoryPool(heap.bytes(HeapLimit.TRANSIENT));
+        this.clientBuffers = PartitionHeap.clientBuffers(heap, pool);
         this.listeners = new NodeListeners(
-                config, host.node(), mode.topology(), host.runners()::size, HeapShares.clientBuffers(heap, pool));
-        NodeAccess access = host.neighbours().access();
+                config, host.node(), mode.topology(), host.runners()::size, PartitionHeap.clientBuffers(heap, pool));
+        NodeAccess access = host.router().access();
         StoredUsersGuard guard = new StoredUsersGuard(
                 config, configured, () -> access.lastKnown().orElseGet(access::policy));
         guard.objection().ifPresent(why -> {
@@ -166,13 +166,13 @@ public final class Node implements AutoCloseable {
             guard.awaitLeader(host.storage, host.disks.background()::submit);
         }
         this.authenticator = guard.authenticator(this::storedLogins, this::lacksReplica);
-        this.metricsReaders = new MetricsReaders(config, authenticator.vouches(), access);
+        this.metricsReaders = new MetricsReaders(config, authenticator.verifiesUsers(), access);
         this.watchdog =
                 resources.own("the watchdog", LoopWatchdog.start(loops.all(), config.get(Settings.NODE_STALL_TIMEOUT)));
-        this.health = new NodeHealth(host, mode, watchdog, listeners, guard, configured.vouches());
+        this.health = new NodeHealth(host, mode, watchdog, listeners, guard, configured.verifiesUsers());
         this.loops = loops;
         this.partitions = host.runners();
-        this.codec = ProtocolCodec.ofServer(NodeLogs.maxFrameBytes(config), HeapShares.maxRanges(heap));
+        this.codec = ProtocolCodec.ofServer(NodeLogs.maxFrameBytes(config), PartitionHeap.maxRanges(heap));
         this.inVm = new InVmTransport<>(codec, ClientLinks.options(config));
         LinkContext context = new LinkContext(
                 host.node(),
@@ -188,17 +188,17 @@ public final class Node implements AutoCloseable {
                 Math.toIntExact(config.get(Settings.MESSAGE_PIECE_SIZE)),
                 ClientLinks.heartbeatMs(config),
                 config.dataDirectory().isEmpty());
-        this.acceptor = new FrontDoor(context, config.get(Settings.LISTEN_MAX_CONNECTIONS), heap);
+        this.acceptor = new ClientAcceptor(context, config.get(Settings.LISTEN_MAX_CONNECTIONS), heap);
         this.userLinks = new UserLinks(host.node(), acceptor, authenticator);
         this.internalClients = mode.connect(acceptor, partitions.get(0).loop());
 
         access.exempt(config.get(LoginSettings.SUPERUSERS));
         acceptor.limitWith(access);
         acceptor.serveMirrors(new MirrorGateway(
-                host.neighbours(), () -> ThreadLocalRandom.current().nextLong()));
+                host.router(), () -> ThreadLocalRandom.current().nextLong()));
         this.groupLags = new GroupLagSampler(host.node(), internalClients, mode::image);
         PolicySource policies =
-                new PolicySource(access, partitions, mode::image, internalClients, authenticator.vouches());
+                new PolicySource(access, partitions, mode::image, internalClients, authenticator.verifiesUsers());
         this.logins = new ClusterLogins(policies, host.clockMs);
         authenticator.directory().ifPresent(directory -> directory.join(logins));
         this.administration =
@@ -210,7 +210,7 @@ public final class Node implements AutoCloseable {
                 partitions,
                 internalClients,
                 administration.nodeQueries(),
-                () -> host.neighbours().fence().rejection().isPresent());
+                () -> host.router().fence().rejection().isPresent());
         health.watch(rules);
         health.atEachPoll(() -> {
             guard.review(acceptor, logins, this::lacksReplica);
@@ -254,7 +254,7 @@ public final class Node implements AutoCloseable {
         NodeLogs.durableLog(config); // validates the configuration before touching the disk
         NodeLogs.requireReplicated(config);
         config.requireUnmasked();
-        Exposure.check(config, authenticator.vouches());
+        ExposureCheck.check(config, authenticator.verifiesUsers());
         return recover(
                 config,
                 authenticator,
@@ -298,7 +298,7 @@ public final class Node implements AutoCloseable {
             NodeConfig given, Authenticator authenticator, Storage storage, Release release, LongSupplier clockMs)
             throws IOException {
         try {
-            Exposure.check(given, authenticator.vouches());
+            ExposureCheck.check(given, authenticator.verifiesUsers());
         } catch (ConfigException e) {
             storage.close();
             throw e;
@@ -309,31 +309,32 @@ public final class Node implements AutoCloseable {
     private static Node recover(
             NodeConfig given, Authenticator authenticator, Storage storage, Release release, LongSupplier clockMs)
             throws IOException {
-        Closeables resources = new Closeables();
+        CloseableStack resources = new CloseableStack();
         try {
             resources.onClose("the data directory " + storage.location(), storage);
             Optional<StartupImport.Changes> definitions = StartupImport.of(given);
             NodeLogs.warnOfWeakDurability(given);
             NodeLogs.layoutWarning(given).ifPresent(LOG::warn);
-            Closeables afterLastWrite = resources.own("the power-loss marker", new Closeables());
+            CloseableStack afterLastWrite = resources.own("the power-loss marker", new CloseableStack());
             DiskThreads disks = resources.own("the disk threads", DiskThreads.start("corduroy", Heap.of(given)));
             NodeLoops loops = NodeLoops.start(given, resources);
             NodeIdentity found = NodeIdentity.establish(storage, given);
-            Restoration.markIfOlderBackup(given, found, storage);
-            NodeAtRest.requireKind(given, found, storage);
+            DirectoryRestorer.markIfOlderBackup(given, found, storage);
+            OfflineNode.requireKind(given, found, storage);
             NodeIdentity identity = NodeIdentity.read(storage);
             boolean standalone = given.isStandalone();
             if (standalone) {
-                Restoration.completeIfDue(given, identity, storage);
+                DirectoryRestorer.completeIfDue(given, identity, storage);
             }
-            if (!standalone && !NodeAtRest.replicas(storage, identity, given).areOfCluster()) {
+            if (!standalone
+                    && !NodeLogs.offlineReplicas(storage, identity, given).areOfCluster()) {
                 DirectoryMark.JOINING.set(
                         storage); // before the replicas are opened, which makes them look like a member's
             }
             NodePartitions host = new NodePartitions(given, identity, storage, loops.main(), disks, clockMs);
             resources.onClose("the partitions", host::stop);
             LoopTimes loopTimes = new LoopTimes(loops.all());
-            host.neighbours().describeNodeBy(() -> loopTimes.cells(host.node()));
+            host.router().describeNodeBy(() -> loopTimes.cells(host.node()));
             NodeMode mode = standalone
                     ? new StandalonePartitions(host, afterLastWrite)
                     : new ClusterMember(host, release, resources, afterLastWrite);
@@ -376,7 +377,7 @@ public final class Node implements AutoCloseable {
                 .register(
                         NodeResources.QUERY,
                         new NodeResources(host.node(), config.dataDirectory(), host.disks.read()::submit));
-        host.neighbours().forwardWith(internalClients);
+        host.router().forwardWith(internalClients);
         mode.open(resources);
         FenceMarker.enforce(host, resources);
         if (config.isStandalone()) {
@@ -407,7 +408,7 @@ public final class Node implements AutoCloseable {
     private void connectGateways(PeerPort port) throws IOException {
         RemoteLinks remote =
                 new RemoteLinks(port, topology()::clusterId, ClientLinks.options(config), listeners.nativeSockets());
-        remote.serve(acceptor, codec, HeapShares.heldInputBytes(heap), clientBuffers);
+        remote.serve(acceptor, codec, PartitionHeap.heldInputBytes(heap), clientBuffers);
         userLinks = userLinks.with(remote);
     }
 
@@ -445,7 +446,7 @@ public final class Node implements AutoCloseable {
     }
 
     /** Keeps trying to fence the source of a promoted mirror, if that is still due, until this node is closed. */
-    public synchronized void fenceFormerSource(Function<StoredSource, Source> connector) throws IOException {
+    public synchronized void fenceFormerSource(Function<StoredSource, MirrorSource> connector) throws IOException {
         Optional<Path> file = config.dataDirectory().map(directory -> directory.resolve(StoredSource.TO_FENCE));
         if (file.isPresent() && !closed) {
             StoredSource.read(file.get())
@@ -516,10 +517,10 @@ public final class Node implements AutoCloseable {
     }
 
     private CompletableFuture<NodeSnapshot> snapshot(Map<String, Instant> certificates) {
-        Stalls stalls = host.neighbours().stalls();
+        Stalls stalls = host.router().stalls();
         stalls.watchCollections(); // not at the start, which would then load more classes
         int maxDestinations = config.get(Settings.METRICS_MAX_DESTINATIONS);
-        long staleMs = administration.isolation().map(Isolation::ageMs).orElse(0L);
+        long staleMs = administration.isolation().map(IsolationNotice::ageMs).orElse(0L);
         return partitionSnapshots()
                 .thenApply(own -> new NodeSnapshot(
                         acceptor.connections(),
@@ -608,7 +609,10 @@ public final class Node implements AutoCloseable {
 
         PortProtocol<?> protocol = new MultiplexedTransport<Frame>(codec, ClientLinks.options(config))
                 .protocol(
-                        HeapShares.heldInputBytes(heap), clientBuffers, listeners.nativeSockets(), acceptor::acceptTcp);
+                        PartitionHeap.heldInputBytes(heap),
+                        clientBuffers,
+                        listeners.nativeSockets(),
+                        acceptor::acceptTcp);
         TcpListener opened = listeners.listenNatively(protocol, socket, loops.main());
         resources.onClose("the client listener", opened);
         listening = true;

@@ -131,7 +131,7 @@ final class NodeHealth implements AutoCloseable {
                         watchdog.stall(),
                         stopped,
                         listeners.isOutOfSockets(),
-                        host.neighbours().fence().rejection(),
+                        host.router().fence().rejection(),
                         host.runners().get(0).mirrors())
                 .problems(host.node());
         return Stream.of(
@@ -159,7 +159,7 @@ final class NodeHealth implements AutoCloseable {
 
     /** One failed write stops a partition, and the server may exit before the watch has seen the errors last. */
     private DiskCondition disk() {
-        DiskWatch watch = host.neighbours().disk();
+        DiskWatch watch = host.router().disk();
         boolean stoppedByDisk = !watch.lastError().isEmpty()
                 && host.firstFailed().flatMap(PartitionRunner::failure).stream()
                         .flatMap(failure -> Stream.iterate(failure, Objects::nonNull, Throwable::getCause))
@@ -198,7 +198,7 @@ final class NodeHealth implements AutoCloseable {
         try {
             Optional<Path> directory = host.config().dataDirectory();
             space = directory.map(path -> FreeSpace.measure(path, host.storage)).orElse(FreeSpace.NONE);
-            host.neighbours().disk().setSpaceScarce(space.isScarce());
+            host.router().disk().setSpaceScarce(space.isScarce());
             files = new FileCondition(
                     certificates.get(),
                     directory

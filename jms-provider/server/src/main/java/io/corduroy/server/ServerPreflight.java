@@ -4,7 +4,7 @@ import io.corduroy.server.config.ConfigException;
 import io.corduroy.server.config.ListenAddress;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.config.Settings;
-import io.corduroy.server.port.Exposure;
+import io.corduroy.server.port.ExposureCheck;
 import io.corduroy.server.port.ListenerProtocol;
 import io.corduroy.server.port.PortPlan;
 import io.corduroy.server.port.TlsSettings;
@@ -20,7 +20,7 @@ final class ServerPreflight {
 
     /** Checks the addresses, the modules and the TLS files; throws {@link ConfigException} if one is missing or unusable. */
     static void requireUsable(NodeConfig config) {
-        Exposure.check(config);
+        ExposureCheck.check(config);
         PortPlan unused = new PortPlan(config);
         boolean usesTls =
                 NodeHttp.service(config).isPresent() && NodeHttp.tls(config).isPresent();

@@ -35,10 +35,10 @@ public final class SharedNodes implements EmbeddedNodes {
     public SharedNodes() {}
 
     @Override
-    public Share open(String directory, Map<String, String> options) throws IOException {
+    public Handle open(String directory, Map<String, String> options) throws IOException {
         Map<String, String> settings = new HashMap<>(options);
         if (settings.remove(JOIN_ONLY) == null) {
-            return share(directory, settings, false);
+            return openEmbedded(directory, settings, false);
         }
         String name = settings.getOrDefault(NAME, "");
         synchronized (NODES) {
@@ -47,12 +47,13 @@ public final class SharedNodes implements EmbeddedNodes {
                         "the embedded broker " + name + " is not running, and this URL does not start one; add"
                                 + " broker.persistent=true to start it on a disk, or broker.persistent=false to start it in memory");
             }
-            return share(directory, settings, false);
+            return openEmbedded(directory, settings, false);
         }
     }
 
     /** As {@link #open}; a restartable node must not be running yet, because its clients have to know that it is. */
-    static NodeShare share(String directory, Map<String, String> options, boolean restartable) throws IOException {
+    static NodeHandle openEmbedded(String directory, Map<String, String> options, boolean restartable)
+            throws IOException {
         NodeConfig config = withDirectory(config(options), directory);
         if (!config.get(Settings.LISTEN_ADDRESS).equals(Settings.LISTEN_ADDRESS.defaultValue())) {
             throw new IllegalArgumentException("an embedded broker does not open listen.address; remove the setting,"
@@ -68,7 +69,7 @@ public final class SharedNodes implements EmbeddedNodes {
                 throw new IOException("an embedded broker is already running on " + key);
             }
             shared.users++;
-            return new NodeShare(key, shared);
+            return new NodeHandle(key, shared);
         }
     }
 
@@ -127,12 +128,12 @@ public final class SharedNodes implements EmbeddedNodes {
         return realPath(parent).resolve(path.getFileName());
     }
 
-    static final class NodeShare implements Share {
+    static final class NodeHandle implements Handle {
         private final String key;
         private final SharedNode shared;
         private final AtomicBoolean closed = new AtomicBoolean();
 
-        NodeShare(String key, SharedNode shared) {
+        NodeHandle(String key, SharedNode shared) {
             this.key = key;
             this.shared = shared;
         }

@@ -77,7 +77,7 @@ class AdminServiceTest {
     }
 
     /** Leaves the second of three shares behind, as a race in an earlier release could. */
-    private void deleteAllButOneShare() throws InterruptedException {
+    private void deleteAllButOneQueuePartition() throws InterruptedException {
         int home = MetadataImage.partitionOf(ORDERS, PARTITIONS);
         RawClient operator = attachedTo(home);
         operator.say(new ClientFrame.Admin(home, 2, "queue.delete", Map.of("name", "orders", "force", "true")));
@@ -96,10 +96,10 @@ class AdminServiceTest {
         RawClient stale = attachedTo(former);
 
         stale.say(new ClientFrame.OpenDestination(former, 2, ORDERS, true, Map.of("partitions", "3")));
-        int share = stale.expect(ServerFrame.DestinationOpened.class).destinationId();
+        int queuePartition = stale.expect(ServerFrame.DestinationOpened.class).destinationId();
         stale.say(new ClientFrame.OpenProducer(former, 3, 1));
         stale.say(RawClient.send(
-                former, stale.expect(ServerFrame.ProducerOpened.class).producer(), 1, share, "late"));
+                former, stale.expect(ServerFrame.ProducerOpened.class).producer(), 1, queuePartition, "late"));
 
         assertThat(stale.expect(ServerFrame.SendRejected.class).code()).isEqualTo(ErrorCode.DESTINATION_UNKNOWN);
         assertThat(jmx.execute("queue.list", "")).isEmpty();
@@ -107,7 +107,7 @@ class AdminServiceTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aDirectRequestDeletesTheHomeOnlyIfNoShareCameBack(boolean comesBack) throws Exception {
+    void aDirectRequestDeletesTheHomeOnlyIfNoQueuePartitionCameBack(boolean comesBack) throws Exception {
         jmx.execute("queue.create", "name=orders&partitions=2");
         int home = MetadataImage.partitionOf(ORDERS, PARTITIONS);
         int second = home % PARTITIONS + 1;
@@ -144,7 +144,7 @@ class AdminServiceTest {
     }
 
     @Test
-    void theSharesOnOneLogHaveOneSetOfMetrics() {
+    void theQueuePartitionsOnOneLogHaveOneSetOfMetrics() {
         jmx.execute("queue.create", "name=orders&partitions=12");
 
         node.metrics().sample();
@@ -215,15 +215,15 @@ class AdminServiceTest {
     @Test
     void aMessageSentToAFormerPartitionOfAQueueReachesTheQueue() throws Exception {
         jmx.execute("queue.create", "name=orders&partitions=3");
-        deleteAllButOneShare();
+        deleteAllButOneQueuePartition();
         int home = MetadataImage.partitionOf(ORDERS, PARTITIONS);
         int former = home % PARTITIONS + 1;
         RawClient stale = attachedTo(former);
         stale.say(new ClientFrame.OpenDestination(former, 2, ORDERS, true, Map.of("partitions", "3")));
-        int share = stale.expect(ServerFrame.DestinationOpened.class).destinationId();
+        int queuePartition = stale.expect(ServerFrame.DestinationOpened.class).destinationId();
         stale.say(new ClientFrame.OpenProducer(former, 3, 1));
         stale.say(RawClient.send(
-                former, stale.expect(ServerFrame.ProducerOpened.class).producer(), 1, share, "late"));
+                former, stale.expect(ServerFrame.ProducerOpened.class).producer(), 1, queuePartition, "late"));
         stale.expect(ServerFrame.SendConfirmed.class);
 
         jmx.execute("queue.create", "name=orders");
@@ -244,20 +244,20 @@ class AdminServiceTest {
         int second = MetadataImage.partitionOf(ORDERS, PARTITIONS) % PARTITIONS + 1;
         RawClient stale = attachedTo(second);
         stale.say(new ClientFrame.OpenDestination(second, 2, ORDERS, true, Map.of("partitions", "3")));
-        int share = stale.expect(ServerFrame.DestinationOpened.class).destinationId();
+        int queuePartition = stale.expect(ServerFrame.DestinationOpened.class).destinationId();
         stale.say(new ClientFrame.OpenProducer(second, 3, 1));
 
         stale.say(RawClient.send(
-                second, stale.expect(ServerFrame.ProducerOpened.class).producer(), 1, share, "late"));
+                second, stale.expect(ServerFrame.ProducerOpened.class).producer(), 1, queuePartition, "late"));
 
         assertThat(stale.expect(ServerFrame.SendRejected.class).code()).isEqualTo(ErrorCode.DESTINATION_UNKNOWN);
         assertThat(jmx.execute("queue.list", "pattern=orders").get(0)).containsEntry("messages", "0");
     }
 
     @Test
-    void aShareOfADeletedQueueTakesTheCountOfItsSuccessor() throws Exception {
+    void aQueuePartitionOfADeletedQueueTakesTheCountOfItsSuccessor() throws Exception {
         jmx.execute("queue.create", "name=orders&partitions=3");
-        deleteAllButOneShare();
+        deleteAllButOneQueuePartition();
         int second = MetadataImage.partitionOf(ORDERS, PARTITIONS) % PARTITIONS + 1;
         RawClient stale = attachedTo(second);
         stale.say(new ClientFrame.OpenDestination(second, 2, ORDERS, true, Map.of("partitions", "3")));

@@ -64,8 +64,8 @@ final class BreakableStorage implements Storage {
     }
 
     @Override
-    public void forceDirectory() throws IOException {
-        inner.forceDirectory();
+    public void fsyncDirectory() throws IOException {
+        inner.fsyncDirectory();
     }
 
     @Override
@@ -101,11 +101,11 @@ final class BreakableStorage implements Storage {
         }
 
         @Override
-        public void force() throws IOException {
+        public void fsync() throws IOException {
             if (name.equals(broken.get())) {
                 throw new IOException("Input/output error");
             }
-            file.force();
+            file.fsync();
         }
 
         @Override

@@ -16,7 +16,7 @@ import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.Frame;
 import io.corduroy.protocol.frame.ServerFrame;
-import io.corduroy.server.listener.Channel;
+import io.corduroy.server.listener.EngineChannel;
 import io.corduroy.server.listener.EngineHost;
 import io.corduroy.transport.Link;
 import io.corduroy.transport.loop.Loop;
@@ -50,7 +50,7 @@ final class HostedClient extends EngineHost {
         super(
                 config,
                 loop,
-                (node, client) -> dialer.dial(node, new Channel() {
+                (node, client) -> dialer.dial(node, new EngineChannel() {
                     @Override
                     public void send(Frame frame) {
                         client.send(frame);

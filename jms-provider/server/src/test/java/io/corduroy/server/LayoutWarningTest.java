@@ -15,7 +15,7 @@ class LayoutWarningTest {
             false | {rules: [{match: "queue:*", layout: even}]}
             false | {defaults: {layout: hashed}}
             """)
-    void warnsOnlyIfAllTopicsAreSpread(boolean warns, String destinations) {
+    void warnsOnlyIfAllTopicsArePartitioned(boolean warns, String destinations) {
         NodeConfig config = NodeConfig.parse("test", "destinations: " + destinations);
 
         assertThat(NodeLogs.layoutWarning(config).isPresent()).isEqualTo(warns);

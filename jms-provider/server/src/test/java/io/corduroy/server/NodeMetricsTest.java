@@ -2,15 +2,15 @@ package io.corduroy.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.corduroy.protocol.DestinationName.Kind;
 import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.DestinationName.Kind;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.server.admin.AdministrationBean;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.config.Settings;
 import io.corduroy.server.link.RawClient;
-import io.corduroy.server.metrics.Stage;
+import io.corduroy.server.metrics.StallStage;
 import io.corduroy.transport.LocalPorts;
 import io.corduroy.transport.loop.Loops;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -102,7 +102,7 @@ class NodeMetricsTest {
 
     @Test
     void everyStageHasItsStallsFromTheStart() {
-        for (Stage stage : Stage.values()) {
+        for (StallStage stage : StallStage.values()) {
             assertThat(node.metrics().text()).contains("corduroy_stall_longest_ms{stage=\"" + stage.key() + "\"}");
         }
     }

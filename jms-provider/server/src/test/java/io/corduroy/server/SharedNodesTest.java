@@ -39,8 +39,8 @@ class SharedNodesTest {
         Path alias = OS.WINDOWS.isCurrentOs() // a link needs a privilege there
                 ? directory.resolve(".")
                 : Files.createSymbolicLink(directory.resolve("alias"), directory);
-        EmbeddedNodes.Share first = nodes.open(alias.resolve("data").toString(), Map.of());
-        EmbeddedNodes.Share second = nodes.open(data.toString(), Map.of());
+        EmbeddedNodes.Handle first = nodes.open(alias.resolve("data").toString(), Map.of());
+        EmbeddedNodes.Handle second = nodes.open(data.toString(), Map.of());
 
         long firstLog = logIdSeenBy(first, 1);
         assertThat(logIdSeenBy(second, 2)).isEqualTo(firstLog);
@@ -54,7 +54,7 @@ class SharedNodesTest {
 
     @Test
     void settingsOfTheSectionNodeNeedNoSecondPrefix() throws Exception {
-        try (EmbeddedNodes.Share share =
+        try (EmbeddedNodes.Handle share =
                 nodes.open("", Map.of("name", "wide", "partitions", "3", "log.durability", "os"))) {
             assertThat(imageSeenBy(share, 1).partitions()).hasSize(3);
         }
@@ -65,9 +65,9 @@ class SharedNodesTest {
 
     @Test
     void nodesInMemoryAreToldApartByName() throws Exception {
-        try (EmbeddedNodes.Share a = nodes.open("", Map.of("name", "a"));
-                EmbeddedNodes.Share again = nodes.open("", Map.of("name", "a"));
-                EmbeddedNodes.Share b = nodes.open("", Map.of("name", "b"))) {
+        try (EmbeddedNodes.Handle a = nodes.open("", Map.of("name", "a"));
+                EmbeddedNodes.Handle again = nodes.open("", Map.of("name", "a"));
+                EmbeddedNodes.Handle b = nodes.open("", Map.of("name", "b"))) {
             long logId = logIdSeenBy(a, 1);
 
             assertThat(logIdSeenBy(again, 2)).isEqualTo(logId);
@@ -78,10 +78,10 @@ class SharedNodesTest {
     @Test
     void aNodeThatIsKeptOpenOutlivesItsLastUser() throws Exception {
         long logId;
-        try (EmbeddedNodes.Share first = nodes.open("", Map.of("name", "kept", "node.keep-open", "true"))) {
+        try (EmbeddedNodes.Handle first = nodes.open("", Map.of("name", "kept", "node.keep-open", "true"))) {
             logId = logIdSeenBy(first, 1);
         }
-        try (EmbeddedNodes.Share second = nodes.open("", Map.of("name", "kept"))) {
+        try (EmbeddedNodes.Handle second = nodes.open("", Map.of("name", "kept"))) {
             assertThat(logIdSeenBy(second, 2)).isEqualTo(logId);
         }
     }
@@ -103,11 +103,11 @@ class SharedNodesTest {
         }
     }
 
-    private long logIdSeenBy(EmbeddedNodes.Share share, long instance) throws InterruptedException {
+    private long logIdSeenBy(EmbeddedNodes.Handle share, long instance) throws InterruptedException {
         return imageSeenBy(share, instance).partitions().get(0).logId();
     }
 
-    private MetadataImage imageSeenBy(EmbeddedNodes.Share share, long instance) throws InterruptedException {
+    private MetadataImage imageSeenBy(EmbeddedNodes.Handle share, long instance) throws InterruptedException {
         RawClient client = new RawClient(handler -> share.connect(loops.next(), handler));
         client.say(RawClient.hello(instance, ""));
         return client.expect(ServerFrame.Welcome.class).image();
@@ -118,9 +118,9 @@ class SharedNodesTest {
         Path data = directory.resolve("data");
         Path file = Files.writeString(directory.resolve("broker.yaml"), "node.data: " + data);
 
-        try (EmbeddedNodes.Share byFile = nodes.open("", Map.of("config", file.toString()));
-                EmbeddedNodes.Share byOption = nodes.open("", Map.of("data", data.toString()));
-                EmbeddedNodes.Share byBoth = nodes.open(data.toString(), Map.of("config", file.toString()))) {
+        try (EmbeddedNodes.Handle byFile = nodes.open("", Map.of("config", file.toString()));
+                EmbeddedNodes.Handle byOption = nodes.open("", Map.of("data", data.toString()));
+                EmbeddedNodes.Handle byBoth = nodes.open(data.toString(), Map.of("config", file.toString()))) {
             assertThat(data).isDirectory();
             assertThat(logIdSeenBy(byFile, 1))
                     .isEqualTo(logIdSeenBy(byOption, 2))

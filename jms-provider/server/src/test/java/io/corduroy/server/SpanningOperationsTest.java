@@ -11,7 +11,7 @@ import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.MetadataImage;
 import io.corduroy.protocol.ProtocolVersion;
-import io.corduroy.protocol.ShareLayout;
+import io.corduroy.protocol.QueueLayout;
 import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
@@ -95,39 +95,40 @@ class SpanningOperationsTest {
         return client.expect(ServerFrame.class) instanceof ServerFrame.Done;
     }
 
-    private int subscribedShares() throws InterruptedException {
-        int shares = 0;
+    private int subscribedQueuePartitions() throws InterruptedException {
+        int queuePartitions = 0;
         for (int partition = 1; partition <= PARTITIONS; partition++) {
             RawClient client = attachedTo(partition);
             client.say(new ClientFrame.Admin(partition, 2, "subscription.list", Map.of()));
-            shares += client.expect(ServerFrame.Rows.class).rows().size();
+            queuePartitions += client.expect(ServerFrame.Rows.class).rows().size();
         }
-        return shares;
+        return queuePartitions;
     }
 
     @ParameterizedTest
     @ValueSource(strings = {STREAM, WILDCARD})
-    void anUnsubscribeThatReachesOnlySomePartitionsDeletesAllSharesOrNone(String topic) throws Exception {
+    void anUnsubscribeThatReachesOnlySomePartitionsDeletesAllQueuePartitionsOrNone(String topic) throws Exception {
         subscribe(topic);
         boolean done = false;
 
         for (int partition = PARTITIONS; partition > 0; partition--) {
             done |= unsubscribeOn(partition);
-            assertThat(subscribedShares()).isEqualTo(done ? 0 : PARTITIONS);
+            assertThat(subscribedQueuePartitions()).isEqualTo(done ? 0 : PARTITIONS);
         }
 
         assertThat(done).isTrue();
     }
 
     @Test
-    void aConsumerOnOneShareKeepsTheSubscriptionOnAll() throws Exception {
+    void aConsumerOnOneQueuePartitionKeepsTheSubscriptionOnAll() throws Exception {
         subscribe(STREAM);
         RawClient consumer = attachedTo(3);
         consumer.say(new ClientFrame.OpenDestination(
-                3, 2, new DestinationName(DestinationName.Kind.TOPIC, STREAM).withShare(2), false, Map.of()));
-        int share = consumer.expect(ServerFrame.DestinationOpened.class).destinationId();
+                3, 2, new DestinationName(DestinationName.Kind.TOPIC, STREAM).withQueuePartition(2), false, Map.of()));
+        int queuePartition =
+                consumer.expect(ServerFrame.DestinationOpened.class).destinationId();
         consumer.say(new ClientFrame.OpenConsumer(
-                3, 3, 1, 1, share, AUDIT, "", 1, ClientFrame.OpenConsumer.Mode.SHARED, List.of(), Map.of()));
+                3, 3, 1, 1, queuePartition, AUDIT, "", 1, ClientFrame.OpenConsumer.Mode.SHARED, List.of(), Map.of()));
         consumer.expect(ServerFrame.Done.class);
         RawClient client = attachedTo(1);
 
@@ -135,13 +136,15 @@ class SpanningOperationsTest {
 
         assertThat(client.expect(ServerFrame.Failed.class).code()).isEqualTo(ErrorCode.IN_USE);
         assertThat(unsubscribeOn(2)).isFalse();
-        assertThat(subscribedShares()).isEqualTo(PARTITIONS);
+        assertThat(subscribedQueuePartitions()).isEqualTo(PARTITIONS);
     }
 
     /** Opens a consumer of the subscription, as a new client, and returns the response. */
-    private ServerFrame open(int partition, String topic, int share, String selector) throws InterruptedException {
+    private ServerFrame open(int partition, String topic, int queuePartition, String selector)
+            throws InterruptedException {
         RawClient client = attachedTo(partition);
-        DestinationName name = new DestinationName(DestinationName.Kind.TOPIC, topic).withShare(share);
+        DestinationName name =
+                new DestinationName(DestinationName.Kind.TOPIC, topic).withQueuePartition(queuePartition);
         client.say(new ClientFrame.OpenDestination(partition, 2, name, true, Map.of()));
         int id = client.expect(ServerFrame.DestinationOpened.class).destinationId();
         client.say(new ClientFrame.OpenConsumer(
@@ -161,38 +164,38 @@ class SpanningOperationsTest {
     }
 
     @Test
-    void aRefusedReplacementDeletesNoShare() throws Exception {
+    void aRefusedReplacementDeletesNoQueuePartition() throws Exception {
         subscribe(STREAM);
         assertThat(open(3, STREAM, 2, "")).isInstanceOf(ServerFrame.Done.class);
 
         assertThat(codeOf(open(1, STREAM, 0, "urgent"))).isEqualTo(ErrorCode.SUBSCRIPTION_CONFLICT);
         assertThat(codeOf(claimOn(1, "other"))).isEqualTo(ErrorCode.IN_USE);
         assertThat(codeOf(claimOn(2, "other"))).isEqualTo(ErrorCode.SUBSCRIPTION_UNKNOWN);
-        assertThat(subscribedShares()).isEqualTo(PARTITIONS);
+        assertThat(subscribedQueuePartitions()).isEqualTo(PARTITIONS);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {STREAM, WILDCARD})
-    void anotherSelectorDeletesAllSharesBeforeTheFirstIsCreated(String topic) throws Exception {
+    void anotherSelectorDeletesAllQueuePartitionsBeforeTheFirstIsCreated(String topic) throws Exception {
         subscribe(topic);
         assertThat(codeOf(claimOn(2, topic))).isEqualTo(ErrorCode.SUBSCRIPTION_UNKNOWN);
-        assertThat(subscribedShares()).isEqualTo(PARTITIONS);
+        assertThat(subscribedQueuePartitions()).isEqualTo(PARTITIONS);
         int first =
                 topic.equals(STREAM) ? 1 : image.partitionOf(new DestinationName(DestinationName.Kind.TOPIC, topic));
 
         assertThat(open(first, topic, 0, "urgent")).isInstanceOf(ServerFrame.Done.class);
 
-        assertThat(subscribedShares()).isEqualTo(1);
+        assertThat(subscribedQueuePartitions()).isEqualTo(1);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {STREAM, WILDCARD})
-    void aClaimForAnotherTopicDeletesAllSharesOrNone(String topic) throws Exception {
+    void aClaimForAnotherTopicDeletesAllQueuePartitionsOrNone(String topic) throws Exception {
         subscribe(topic);
         boolean done = false;
         for (int partition = PARTITIONS; partition > 0; partition--) {
             done |= claimOn(partition, "other") instanceof ServerFrame.Done;
-            assertThat(subscribedShares()).isEqualTo(done ? 0 : PARTITIONS);
+            assertThat(subscribedQueuePartitions()).isEqualTo(done ? 0 : PARTITIONS);
         }
         assertThat(done).isTrue();
     }
@@ -221,18 +224,18 @@ class SpanningOperationsTest {
         olderCommand.say(new ClientFrame.Admin(
                 1, 2, "subscription.delete", Map.of("topic", STREAM, "subscription", "audit", "shared", "true")));
         olderCommand.expect(ServerFrame.Done.class);
-        assertThat(subscribedShares()).isEqualTo(PARTITIONS - 1);
+        assertThat(subscribedQueuePartitions()).isEqualTo(PARTITIONS - 1);
 
         assertThat(unsubscribeOn(2)).isTrue();
-        assertThat(subscribedShares()).isZero();
+        assertThat(subscribedQueuePartitions()).isZero();
     }
 
     /** Sends one step of an operation. Share 0 is on the home, and share 1 on log partition 2. */
-    private List<Map<String, String>> askShare(int share, String verb, Map<String, String> settings) {
-        int partition = share == 0 ? home() : 2;
+    private List<Map<String, String>> askQueuePartition(int queuePartition, String verb, Map<String, String> settings) {
+        int partition = queuePartition == 0 ? home() : 2;
         Map<String, String> arguments = new HashMap<>(settings);
         arguments.put("name", STREAM);
-        arguments.put(ShareLayout.SHARE_ARGUMENT, String.valueOf(share));
+        arguments.put(QueueLayout.QUEUE_PARTITION_ARGUMENT, String.valueOf(queuePartition));
         CompletableFuture<List<Map<String, String>>> response = new CompletableFuture<>();
         try (BlockingClient client = node.openInternalClient()) {
             client.submit(
@@ -248,9 +251,9 @@ class SpanningOperationsTest {
         return image.partitionOf(new DestinationName(DestinationName.Kind.TOPIC, STREAM));
     }
 
-    private Map<String, String> settingsOf(int share) {
-        Map<String, String> row =
-                new HashMap<>(askShare(share, "topic.stat", Map.of()).get(0));
+    private Map<String, String> settingsOf(int queuePartition) {
+        Map<String, String> row = new HashMap<>(
+                askQueuePartition(queuePartition, "topic.stat", Map.of()).get(0));
         row.keySet().retainAll(DestinationSetting.keys());
         return row;
     }
@@ -261,12 +264,16 @@ class SpanningOperationsTest {
     void aStreamPartitionThatMissedAnAlterationGetsTheSettingsOfItsHome(String change) throws Exception {
         attachedTo(1);
         jmx.execute("topic.create", "name=" + STREAM + "&stream=true&retention-time=1h&layout=" + home());
-        askShare(0, "topic.alter", Map.of("layout", home() + ",2"));
+        askQueuePartition(0, "topic.alter", Map.of("layout", home() + ",2"));
         RawClient opener = attachedTo(2);
         opener.say(new ClientFrame.OpenDestination(
-                2, 2, new DestinationName(DestinationName.Kind.TOPIC, STREAM).withShare(1), false, settingsOf(0)));
+                2,
+                2,
+                new DestinationName(DestinationName.Kind.TOPIC, STREAM).withQueuePartition(1),
+                false,
+                settingsOf(0)));
         opener.expect(ServerFrame.DestinationOpened.class);
-        askShare(0, "topic.alter", Map.of("compact", "true", "retention-time", "none"));
+        askQueuePartition(0, "topic.alter", Map.of("compact", "true", "retention-time", "none"));
 
         jmx.execute("topic.alter", "name=" + STREAM + "&" + change);
 

@@ -10,12 +10,12 @@ public interface DiskFault {
     enum Operation {
         READ,
         WRITE,
-        FORCE,
+        FSYNC,
         CREATE,
         OPEN,
         RENAME,
         DELETE,
-        FORCE_DIRECTORY
+        FSYNC_DIRECTORY
     }
 
     /** Nothing fails. */

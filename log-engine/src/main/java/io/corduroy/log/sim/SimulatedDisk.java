@@ -137,7 +137,7 @@ public final class SimulatedDisk {
     }
 
     /** Number of file and directory fsyncs. */
-    public long forceCount() {
+    public long fsyncCount() {
         return fsyncCount;
     }
 

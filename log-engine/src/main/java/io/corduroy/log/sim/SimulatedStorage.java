@@ -83,10 +83,10 @@ final class SimulatedStorage implements Storage {
     }
 
     @Override
-    public void forceDirectory() throws IOException {
+    public void fsyncDirectory() throws IOException {
         disk.requireRunning(incarnation);
         disk.countFsync();
-        perform(Operation.FORCE_DIRECTORY, "", directory::fsync);
+        perform(Operation.FSYNC_DIRECTORY, "", directory::fsync);
     }
 
     @Override
@@ -142,11 +142,11 @@ final class SimulatedStorage implements Storage {
         }
 
         @Override
-        public void force() throws IOException {
+        public void fsync() throws IOException {
             requireOpen();
             disk.countFsync();
             try {
-                perform(Operation.FORCE, name, inode::fsync);
+                perform(Operation.FSYNC, name, inode::fsync);
             } catch (IOException e) {
                 inode.failFsync();
                 throw e;

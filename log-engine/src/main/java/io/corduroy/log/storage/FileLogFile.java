@@ -14,7 +14,7 @@ import java.util.Set;
  */
 final class FileLogFile implements LogFile {
     private static final int SCRATCH_BYTES = 1 << 20;
-    /** A piece of this size is still in the processor's cache when the kernel copies it. */
+    /** A part of this size is still in the processor's cache when the kernel copies it. */
     private static final int WRITE_BYTES = 256 << 10;
 
     private static final int PAGE_BYTES = 4 << 10;
@@ -47,7 +47,7 @@ final class FileLogFile implements LogFile {
     @Override
     public void write(long offset, List<ByteBuffer> sources) throws IOException {
         ByteBuffer scratch = SCRATCH.get();
-        // Pieces end between pages, because the kernel reads an uncached page that a write covers in part.
+        // Parts end between pages, because the kernel reads an uncached page that a write covers in part.
         scratch.clear().limit(WRITE_BYTES - (int) (offset % PAGE_BYTES));
         long writeAt = offset;
         for (ByteBuffer source : sources) {
@@ -109,7 +109,7 @@ final class FileLogFile implements LogFile {
     }
 
     @Override
-    public void force() throws IOException {
+    public void fsync() throws IOException {
         try {
             channel.force(false);
         } catch (IOException e) {

@@ -172,7 +172,7 @@ public final class FileStorage implements Storage {
     }
 
     @Override
-    public void forceDirectory() throws IOException {
+    public void fsyncDirectory() throws IOException {
         requireWritable();
         fsyncDirectory(directory);
     }

@@ -15,7 +15,7 @@ public interface LogFile extends AutoCloseable {
 
     /**
      * Writes all remaining bytes of the sources one after the other, beginning at the offset; a file that ends before is extended with zeros.
-     * Not durable before {@link #force()}. If this throws, any part may have been written.
+     * Not durable before {@link #fsync()}. If this throws, any part may have been written.
      *
      * @throws DiskFullException if the disk has no room for them
      */
@@ -39,7 +39,7 @@ public interface LogFile extends AutoCloseable {
      *
      * @throws IOException if the fsync failed; writes since the last success may be lost, so never retry
      */
-    void force() throws IOException;
+    void fsync() throws IOException;
 
     @Override
     void close() throws IOException;

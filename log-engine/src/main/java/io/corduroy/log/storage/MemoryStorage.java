@@ -104,7 +104,7 @@ public final class MemoryStorage implements Storage {
     }
 
     @Override
-    public void forceDirectory() {
+    public void fsyncDirectory() {
         // nothing to fsync
     }
 
@@ -204,7 +204,7 @@ public final class MemoryStorage implements Storage {
         }
 
         @Override
-        public void force() {
+        public void fsync() {
             // nothing to fsync
         }
 

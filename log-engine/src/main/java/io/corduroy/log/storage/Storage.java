@@ -7,8 +7,8 @@ import java.util.List;
 /**
  * One directory of a disk.
  *
- * <p>File contents are durable once {@link LogFile#force()} returns. Creating, renaming and deleting a file are durable
- * once {@link #forceDirectory()} returns. Neither implies the other, and a crash may lose any combination of the rest.
+ * <p>File contents are durable once {@link LogFile#fsync()} returns. Creating, renaming and deleting a file are durable
+ * once {@link #fsyncDirectory()} returns. Neither implies the other, and a crash may lose any combination of the rest.
  *
  * <p>All methods may block and may be called from any thread that is never interrupted: an interrupt closes a file
  * channel for all threads.
@@ -50,7 +50,7 @@ public interface Storage extends AutoCloseable {
     void delete(String name) throws IOException;
 
     /** Fsyncs the directory, which makes every creation, renaming and deletion so far durable. */
-    void forceDirectory() throws IOException;
+    void fsyncDirectory() throws IOException;
 
     /** The free space of the disk; {@link Long#MAX_VALUE} if that is unknown. */
     default long freeBytes() {
@@ -71,7 +71,7 @@ public interface Storage extends AutoCloseable {
         delete(temporary);
         try (LogFile file = create(temporary)) {
             file.write(0, List.of(contents.duplicate()));
-            file.force();
+            file.fsync();
         } catch (DiskFullException full) {
             delete(temporary);
             if (contents.remaining() > 512 || !list().contains(name)) {
@@ -82,13 +82,13 @@ public interface Storage extends AutoCloseable {
                     throw full;
                 }
                 file.write(0, List.of(contents));
-                file.force();
+                file.fsync();
             }
-            forceDirectory(); // a process may have been killed just after renaming it
+            fsyncDirectory(); // a process may have been killed just after renaming it
             return;
         }
         rename(temporary, name);
-        forceDirectory();
+        fsyncDirectory();
     }
 
     /** Releases the lock on the directory if this storage holds one. */

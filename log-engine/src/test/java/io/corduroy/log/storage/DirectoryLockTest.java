@@ -40,7 +40,7 @@ class DirectoryLockTest {
             assertThatThrownBy(() -> FileStorage.open(directory.resolve(".")))
                     .isInstanceOf(DirectoryLockedException.class);
             assertThat(FileStorage.isLocked(directory)).isTrue();
-            holder.forceDirectory();
+            holder.fsyncDirectory();
 
             assertThat(probe()).isEqualTo("true");
         }

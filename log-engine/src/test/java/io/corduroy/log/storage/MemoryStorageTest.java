@@ -109,7 +109,7 @@ class MemoryStorageTest {
         opened.replay(batch -> {});
         PartitionLog log = opened.log();
         log.beginEpoch(1);
-        log.append(1, ByteBuffer.wrap(new byte[] {7}), Durability.FORCED);
+        log.append(1, ByteBuffer.wrap(new byte[] {7}), Durability.FSYNCED);
         FlushTask flush = Objects.requireNonNull(log.takeFlush());
         log.onFlushed(flush.run());
 

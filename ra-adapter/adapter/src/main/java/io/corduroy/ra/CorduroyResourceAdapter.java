@@ -46,7 +46,7 @@ public final class CorduroyResourceAdapter extends BrokerProperties implements R
     private static final Logger LOG = LoggerFactory.getLogger(CorduroyResourceAdapter.class);
 
     private transient volatile @Nullable Server server;
-    private transient Optional<EmbeddedNodes.Share> embedded = Optional.empty();
+    private transient Optional<EmbeddedNodes.Handle> embedded = Optional.empty();
     private final transient Map<Key, EndpointSpec.Endpoint> activations = new LinkedHashMap<>(); // guarded by itself
     private final transient Map<BrokerAccess, RecoveryResource> recovering = new LinkedHashMap<>(); // guarded by itself
     private final transient List<Shown> shown = new ArrayList<>(); // guarded by itself
@@ -84,7 +84,7 @@ public final class CorduroyResourceAdapter extends BrokerProperties implements R
     public void start(BootstrapContext context) throws ResourceAdapterInternalException {
         try {
             server = new Server(context, context.getWorkManager());
-            embedded = access().factory().shareEmbedded();
+            embedded = access().factory().openEmbedded();
         } catch (IllegalArgumentException | JMSException e) {
             stop();
             throw new ResourceAdapterInternalException("the resource adapter cannot start: " + e.getMessage(), e);
@@ -108,7 +108,7 @@ public final class CorduroyResourceAdapter extends BrokerProperties implements R
         }
         open.forEach(RecoveryResource::close);
         JtsRecovery.onAdapterStopped();
-        embedded.ifPresent(EmbeddedNodes.Share::close);
+        embedded.ifPresent(EmbeddedNodes.Handle::close);
         embedded = Optional.empty();
         synchronized (shown) {
             server = null;

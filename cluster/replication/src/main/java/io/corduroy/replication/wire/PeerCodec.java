@@ -8,16 +8,16 @@ import static io.corduroy.transport.codec.FrameInput.readZigzag;
 import io.corduroy.log.BadBatch;
 import io.corduroy.log.CopiedFile;
 import io.corduroy.log.RecordBatch;
+import io.corduroy.replication.PeerMessage;
 import io.corduroy.replication.PeerMessage.AppendAnswer;
 import io.corduroy.replication.PeerMessage.AppendRequest;
 import io.corduroy.replication.PeerMessage.CopyOffer;
-import io.corduroy.replication.PeerMessage.CopyPiece;
+import io.corduroy.replication.PeerMessage.CopyPart;
 import io.corduroy.replication.PeerMessage.CopyRequest;
 import io.corduroy.replication.PeerMessage.TailReport;
 import io.corduroy.replication.PeerMessage.TakeOver;
 import io.corduroy.replication.PeerMessage.VoteAnswer;
 import io.corduroy.replication.PeerMessage.VoteRequest;
-import io.corduroy.replication.PeerMessage;
 import io.corduroy.replication.Release;
 import io.corduroy.replication.VersionRange;
 import io.corduroy.replication.wire.PeerFrame.Hello;
@@ -81,7 +81,7 @@ public final class PeerCodec implements FrameCodec<PeerFrame> {
         PeerMessage message = frame instanceof Said said ? said.message() : null;
         if (message instanceof AppendRequest request) {
             return (int) (HEAD_BYTES + request.endPosition() - request.position());
-        } else if (message instanceof CopyPiece chunk) {
+        } else if (message instanceof CopyPart chunk) {
             return HEAD_BYTES + chunk.bytes().remaining();
         } else if (message instanceof TailReport report) {
             return HEAD_BYTES + Long.BYTES * report.voters().size();
@@ -139,7 +139,7 @@ public final class PeerCodec implements FrameCodec<PeerFrame> {
                     request.position(),
                     request.previousEpoch(),
                     request.commitPosition(),
-                    request.forcedPosition());
+                    request.fsyncedPosition());
             out.writeZigzag(request.sentNs());
             out.writeVarint(request.batches().size());
             for (RecordBatch batch : request.batches()) {
@@ -152,7 +152,7 @@ public final class PeerCodec implements FrameCodec<PeerFrame> {
             writeAll(
                     out,
                     response.matchPosition(),
-                    response.forcedPosition(),
+                    response.fsyncedPosition(),
                     response.tryEpoch(),
                     response.tryPosition());
             out.writeZigzag(response.sentNs());
@@ -176,7 +176,7 @@ public final class PeerCodec implements FrameCodec<PeerFrame> {
         } else if (message instanceof CopyRequest request) {
             begin(COPY_REQUEST, partition, message, out);
             writeAll(out, request.copy(), request.file(), request.offset(), request.lengthBytes());
-        } else if (message instanceof CopyPiece chunk) {
+        } else if (message instanceof CopyPart chunk) {
             begin(COPY_CHUNK, partition, message, out);
             writeAll(
                     out,
@@ -295,7 +295,7 @@ public final class PeerCodec implements FrameCodec<PeerFrame> {
                         readPosition(in),
                         readVarint(in, Integer.MAX_VALUE));
             case COPY_CHUNK ->
-                new CopyPiece(
+                new CopyPart(
                         epoch,
                         readPosition(in),
                         readVarint(in, Integer.MAX_VALUE),

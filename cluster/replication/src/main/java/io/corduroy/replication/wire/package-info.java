@@ -11,9 +11,9 @@
  *  2 VOTE_REQUEST    partition:v  epoch:v  flags:1 (1 pre-vote)  lastEpoch:v  endPosition:v  released:v  disk:8
  *  3 VOTE_RESPONSE   partition:v  epoch:v  flags:1 (1 pre-vote, 2 granted)  asked:v  lastEpoch:v  endPosition:v  disk:8
  *                    candidate:8
- *  4 APPEND_REQUEST  partition:v  epoch:v  position:v  previousEpoch:v  commitPosition:v  forcedPosition:v  sent:z
+ *  4 APPEND_REQUEST  partition:v  epoch:v  position:v  previousEpoch:v  commitPosition:v  fsyncedPosition:v  sent:z
  *                    count:v { length:v  batch as it stands in the log }
- *  5 APPEND_RESPONSE partition:v  epoch:v  flags:1 (1 matches)  matchPosition:v  forcedPosition:v  tryEpoch:v  tryPosition:v
+ *  5 APPEND_RESPONSE partition:v  epoch:v  flags:1 (1 matches)  matchPosition:v  fsyncedPosition:v  tryEpoch:v  tryPosition:v
  *                    sent:z  disk:8
  *  6 TAKE_OVER       partition:v  epoch:v
  *  7 NOTE            subject:v  text: length:v and bytes

@@ -12,7 +12,7 @@ import io.corduroy.log.sim.SimulatedDisk;
 import io.corduroy.replication.PeerMessage.AppendAnswer;
 import io.corduroy.replication.PeerMessage.AppendRequest;
 import io.corduroy.replication.PeerMessage.CopyOffer;
-import io.corduroy.replication.PeerMessage.CopyPiece;
+import io.corduroy.replication.PeerMessage.CopyPart;
 import io.corduroy.replication.PeerMessage.CopyRequest;
 import io.corduroy.replication.PeerMessage.TailReport;
 import io.corduroy.replication.PeerMessage.TakeOver;
@@ -81,7 +81,7 @@ class PeerCodecPropertyTest {
             case 4 -> new Said(1, new TakeOver(a));
             case 5 -> new Said(1, new CopyOffer(a, b, c, List.of(new CopiedFile("x" + a, b), new CopiedFile("", 0))));
             case 6 -> new Said(1, new CopyRequest(a, b, random.nextInt(9), c, random.nextInt(1 << 20)));
-            case 7 -> new Said(1, new CopyPiece(a, b, random.nextInt(9), c, ByteBuffer.allocate(random.nextInt(500))));
+            case 7 -> new Said(1, new CopyPart(a, b, random.nextInt(9), c, ByteBuffer.allocate(random.nextInt(500))));
             case 8 -> new Note(random.nextInt(9), ByteBuffer.allocate(random.nextInt(300)));
             default -> {
                 List<RecordBatch> batches = batches(random);
@@ -115,7 +115,7 @@ class PeerCodecPropertyTest {
         List<RecordBatch> batches = new ArrayList<>();
         for (int left = random.nextInt(4); left > 0; left--) {
             long position = log.endPosition();
-            log.append(1, ByteBuffer.allocate(random.nextInt(500)), Durability.FORCED);
+            log.append(1, ByteBuffer.allocate(random.nextInt(500)), Durability.FSYNCED);
             log.sealForRead();
             batches.add(log.cached(position));
         }

@@ -1,17 +1,17 @@
 package io.corduroy.transport.channel;
 
-import io.corduroy.transport.CloseReason.Kind;
 import io.corduroy.transport.CloseReason;
+import io.corduroy.transport.CloseReason.Kind;
 import io.corduroy.transport.HandlerCalls;
 import io.corduroy.transport.Linger;
 import io.corduroy.transport.Link;
 import io.corduroy.transport.LinkOptions;
-import io.corduroy.transport.TcpErrors;
 import io.corduroy.transport.budget.DispatchRoom;
 import io.corduroy.transport.channel.ChannelOutput.Urgency;
 import io.corduroy.transport.codec.FrameCodec;
 import io.corduroy.transport.codec.MalformedFrameException;
 import io.corduroy.transport.loop.Cancellable;
+import io.corduroy.transport.loop.ErrorText;
 import io.corduroy.transport.loop.Log;
 import io.corduroy.transport.loop.Loop;
 import io.corduroy.transport.loop.NettyLoop;
@@ -350,7 +350,7 @@ final class ChannelLink<F> implements Link<F> {
         try {
             frame = codec.decode(bytes);
         } catch (MalformedFrameException e) {
-            onFault(new CloseReason(Kind.PROTOCOL_ERROR, TcpErrors.messageOf(e)));
+            onFault(new CloseReason(Kind.PROTOCOL_ERROR, ErrorText.of(e)));
             return;
         } catch (RuntimeException e) {
             LOG.debug("the decoder failed", e);

@@ -1,7 +1,7 @@
 package io.corduroy.transport.channel;
 
-import io.corduroy.transport.Link.Transmission;
 import io.corduroy.transport.Link;
+import io.corduroy.transport.Link.Transmission;
 import io.corduroy.transport.codec.FrameCodec;
 import io.corduroy.transport.loop.NettyLoop;
 import java.util.ArrayDeque;

@@ -1,7 +1,7 @@
 package io.corduroy.transport.channel;
 
-import io.corduroy.transport.CloseReason.Kind;
 import io.corduroy.transport.CloseReason;
+import io.corduroy.transport.CloseReason.Kind;
 import io.corduroy.transport.HandlerCalls;
 import io.corduroy.transport.Link;
 import io.corduroy.transport.LinkHandler;

@@ -144,8 +144,8 @@ public final class NettyLoop implements Loop {
     }
 
     /** A link's part of the input of each turn. Use it on the loop's thread only. */
-    public InputShares inputShares(Runnable resume) {
-        return new InputShares(producersTurn, consumersTurn, resume);
+    public InputAllowances inputAllowances(Runnable resume) {
+        return new InputAllowances(producersTurn, consumersTurn, resume);
     }
 
     /** A link's part of the output of each turn. Use it on the loop's thread only. */

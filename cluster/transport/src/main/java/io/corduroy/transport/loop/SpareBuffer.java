@@ -17,8 +17,7 @@ public final class SpareBuffer {
     private boolean closed;
 
     /** An empty buffer with room for a frame, which the caller then owns; null if none is kept. */
-    public @Nullable
-    ByteBuf take(int frameBytes) {
+    public @Nullable ByteBuf take(int frameBytes) {
         ByteBuf spare = kept;
         if (frameBytes < MIN_BYTES || spare == null || spare.capacity() < frameBytes) {
             return null;

@@ -61,11 +61,11 @@ public final class Challenge {
     }
 
     /** Consumes the peer's next field and returns the response, which may be empty. */
-    byte[] respond(byte[] heard) throws StrangerException {
+    byte[] respond(byte[] heard) throws UnauthenticatedPeerException {
         switch (next) {
             case GREETING -> {
                 if (!MessageDigest.isEqual(heard, ascii(GREETING))) {
-                    throw new StrangerException("the peer has no shared secret, and this side requires one");
+                    throw new UnauthenticatedPeerException("the peer has no shared secret, and this side requires one");
                 }
                 next = Next.RANDOM;
                 return NOTHING;
@@ -77,7 +77,7 @@ public final class Challenge {
             }
             case PROOF -> {
                 if (!MessageDigest.isEqual(heard, proof(!connects))) {
-                    throw new StrangerException("the peer has a different shared secret");
+                    throw new UnauthenticatedPeerException("the peer has a different shared secret");
                 }
                 next = Next.ANYTHING;
                 return connects ? NOTHING : proof(false);

@@ -40,14 +40,14 @@ public final class SecretHandler extends ByteToMessageDecoder {
         if (event instanceof SslHandshakeCompletionEvent tls && tls.isSuccess()) {
             open(ctx);
         } else if (event instanceof SslCloseCompletionEvent) { // TLS close_notify precedes the TCP close
-            ctx.fireExceptionCaught(StrangerException.hungUp());
+            ctx.fireExceptionCaught(UnauthenticatedPeerException.hungUp());
         } else {
             ctx.fireUserEventTriggered(event);
         }
     }
 
     @Override
-    protected void decode(ChannelHandlerContext ctx, ByteBuf in, List<Object> out) throws StrangerException {
+    protected void decode(ChannelHandlerContext ctx, ByteBuf in, List<Object> out) throws UnauthenticatedPeerException {
         if (undecided) {
             undecided = false;
             if (!Challenge.beginsWith(in.getByte(in.readerIndex()))) {
@@ -82,7 +82,7 @@ public final class SecretHandler extends ByteToMessageDecoder {
     @Override
     public void channelInactive(ChannelHandlerContext ctx) throws Exception {
         if (!passed) {
-            ctx.fireExceptionCaught(StrangerException.hungUp());
+            ctx.fireExceptionCaught(UnauthenticatedPeerException.hungUp());
         }
         super.channelInactive(ctx);
     }

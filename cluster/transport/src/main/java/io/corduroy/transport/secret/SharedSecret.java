@@ -57,7 +57,7 @@ public final class SharedSecret {
      *
      * @param connects whether this end opened the connection
      * @return the input to read from now on
-     * @throws StrangerException if the peer does not know the secret; discard its input
+     * @throws UnauthenticatedPeerException if the peer does not know the secret; discard its input
      * @throws IOException if the connection fails
      */
     public InputStream exchange(InputStream in, OutputStream out, boolean connects) throws IOException {
@@ -71,7 +71,7 @@ public final class SharedSecret {
         PushbackInputStream peeked = new PushbackInputStream(in);
         int first = peeked.read();
         if (first < 0) {
-            throw StrangerException.hungUp();
+            throw UnauthenticatedPeerException.hungUp();
         }
         peeked.unread(first);
         if (Challenge.beginsWith((byte) first)) {
@@ -96,7 +96,7 @@ public final class SharedSecret {
         while (!challenge.isPassed()) {
             byte[] heard = in.readNBytes(challenge.nextBytes());
             if (heard.length < challenge.nextBytes()) {
-                throw StrangerException.hungUp();
+                throw UnauthenticatedPeerException.hungUp();
             }
             say(out, challenge.respond(heard));
         }

@@ -1,6 +1,6 @@
 package io.corduroy.transport.tls;
 
-import io.corduroy.transport.TcpErrors;
+import io.corduroy.transport.loop.ErrorText;
 import io.corduroy.transport.tls.TlsOptions.KeyStoreFile;
 import io.corduroy.transport.tls.TlsOptions.Material;
 import io.corduroy.transport.tls.TlsOptions.PemFiles;
@@ -168,6 +168,6 @@ final class TlsContexts {
     }
 
     private static IOException unusable(Material material, Exception e) {
-        return new IOException("cannot use the " + material + " for TLS: " + TcpErrors.messageOf(e), e);
+        return new IOException("cannot use the " + material + " for TLS: " + ErrorText.of(e), e);
     }
 }

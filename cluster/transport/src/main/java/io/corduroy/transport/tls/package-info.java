@@ -1,4 +1,4 @@
-/** Internal. Key material for TLS: PEM files and pinned certificates. */
+/** Internal. TLS options, and the contexts that are made from key stores, PEM files and pinned certificates. */
 @NullMarked
 package io.corduroy.transport.tls;
 

@@ -3,8 +3,8 @@ package io.corduroy.transport.channel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.transport.Channels;
-import io.corduroy.transport.CloseReason.Kind;
 import io.corduroy.transport.CloseReason;
+import io.corduroy.transport.CloseReason.Kind;
 import io.corduroy.transport.Link;
 import io.corduroy.transport.LinkOptions;
 import io.corduroy.transport.Note;

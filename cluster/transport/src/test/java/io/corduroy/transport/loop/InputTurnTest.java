@@ -158,7 +158,7 @@ class InputTurnTest {
 
     /** A link that is sent a response to each frame. */
     private final class Peer {
-        final InputShares shares;
+        final InputAllowances shares;
         final int frameBytes;
         final long frameNs;
         final int responseBytes;
@@ -167,7 +167,7 @@ class InputTurnTest {
         long writtenBytes;
 
         Peer(int frameBytes, long frameNs, int responseBytes) {
-            this.shares = new InputShares(turn, consumers, this::read);
+            this.shares = new InputAllowances(turn, consumers, this::read);
             this.frameBytes = frameBytes;
             this.frameNs = frameNs;
             this.responseBytes = responseBytes;

@@ -3,8 +3,8 @@ package io.corduroy.transport.secret;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.corduroy.transport.CloseReason.Kind;
 import io.corduroy.transport.CloseReason;
+import io.corduroy.transport.CloseReason.Kind;
 import io.corduroy.transport.LinkOptions;
 import io.corduroy.transport.Note;
 import io.corduroy.transport.Recorder;
@@ -77,7 +77,7 @@ final class SharedSecretTest {
         assertThat(connect(GUARDED.withTls(tls), OPEN.withTls(tls).withSecret(new SharedSecret("different")))
                         .reason()
                         .kind())
-                .isEqualTo(Kind.STRANGER);
+                .isEqualTo(Kind.UNAUTHENTICATED);
     }
 
     @Test
@@ -85,7 +85,7 @@ final class SharedSecretTest {
         CloseReason reason =
                 connect(GUARDED, OPEN.withSecret(new SharedSecret("different"))).reason();
 
-        assertThat(reason.kind()).isEqualTo(Kind.STRANGER);
+        assertThat(reason.kind()).isEqualTo(Kind.UNAUTHENTICATED);
         assertThat(reason.text()).contains("shared secret");
         assertThat(accepted).isEmpty();
     }
@@ -101,7 +101,7 @@ final class SharedSecretTest {
     void trustsNoPeerThatAsksForNone() throws Exception {
         CloseReason reason = connect(OPEN, GUARDED).reason();
 
-        assertThat(reason.kind()).isEqualTo(Kind.STRANGER);
+        assertThat(reason.kind()).isEqualTo(Kind.UNAUTHENTICATED);
         assertThat(accepted.poll(Recorder.TIMEOUT_S, TimeUnit.SECONDS).reason().text())
                 .startsWith("the peer requires a shared secret, and this side has none");
     }
@@ -131,8 +131,8 @@ final class SharedSecretTest {
         connects.respond(greeting(connects));
         byte[] ownProof = connects.respond(random); // a reflection attack
 
-        assertThatThrownBy(() -> connects.respond(ownProof)).isInstanceOf(StrangerException.class);
-        assertThatThrownBy(() -> listens.respond(ownProof)).isInstanceOf(StrangerException.class);
+        assertThatThrownBy(() -> connects.respond(ownProof)).isInstanceOf(UnauthenticatedPeerException.class);
+        assertThatThrownBy(() -> listens.respond(ownProof)).isInstanceOf(UnauthenticatedPeerException.class);
     }
 
     private static byte[] greeting(Challenge challenge) {

@@ -8,8 +8,8 @@ import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
-import io.corduroy.protocol.DestinationName.Kind;
 import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.DestinationName.Kind;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,6 @@
 package io.corduroy.broker.admin;
 
-import io.corduroy.broker.state.Footprint;
+import io.corduroy.broker.state.HeapFootprint;
 import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminRequest;
 import java.util.HashMap;
@@ -49,7 +49,8 @@ public final class AdminBudget {
 
     private static long bytesOf(AdminRequest request) {
         return REQUEST_BYTES
-                + Footprint.selectorBytes(request.text(AdminArgument.SELECTOR).orElse(""))
+                + HeapFootprint.selectorBytes(
+                        request.text(AdminArgument.SELECTOR).orElse(""))
                 + request.arguments().values().stream()
                         .mapToLong(value -> 2L * value.length())
                         .sum();

@@ -3,8 +3,8 @@ package io.corduroy.broker.admin;
 import io.corduroy.broker.access.Permissions;
 import io.corduroy.broker.access.VerbRules;
 import io.corduroy.broker.attachment.AttachedClient;
-import io.corduroy.broker.attachment.Refused;
-import io.corduroy.broker.replay.Response;
+import io.corduroy.broker.attachment.RequestRefused;
+import io.corduroy.broker.replay.ReplayResponse;
 import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
@@ -27,7 +27,7 @@ record AdminCall(
         AttachedClient.LinkSide link,
         long requestId,
         AdminRequest request,
-        ShareAddress address,
+        QueuePartitionAddress address,
         Permissions viewer,
         RowPages pages,
         Runnable onEnded) {
@@ -35,8 +35,8 @@ record AdminCall(
         return request.verb();
     }
 
-    Response response() {
-        return new Response(verb(), this::respond, this::fail);
+    ReplayResponse response() {
+        return new ReplayResponse(verb(), this::respond, this::fail);
     }
 
     boolean isVisible(Map<String, String> row) {
@@ -78,12 +78,12 @@ record AdminCall(
     }
 
     @Nullable
-    Selector selector() throws Refused {
+    Selector selector() throws RequestRefused {
         String text = request.text(AdminArgument.SELECTOR).orElse("");
         try {
             return text.isEmpty() ? null : Selector.parse(text);
         } catch (SelectorException e) {
-            throw new Refused(ErrorCode.INVALID_SELECTOR, String.valueOf(e.getMessage()));
+            throw new RequestRefused(ErrorCode.INVALID_SELECTOR, String.valueOf(e.getMessage()));
         }
     }
 }

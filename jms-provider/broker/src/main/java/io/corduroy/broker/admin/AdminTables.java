@@ -1,13 +1,13 @@
 package io.corduroy.broker.admin;
 
-import io.corduroy.broker.delivery.Diagnosis;
 import io.corduroy.broker.delivery.Dispatcher;
+import io.corduroy.broker.delivery.QueueDiagnosis;
 import io.corduroy.broker.delivery.SubscriptionDelivery;
 import io.corduroy.broker.state.PartitionState;
-import io.corduroy.broker.state.client.Client;
+import io.corduroy.broker.state.client.ClientState;
 import io.corduroy.broker.state.destination.Destination;
+import io.corduroy.broker.state.destination.DestinationCounters;
 import io.corduroy.broker.state.destination.Subscription;
-import io.corduroy.broker.state.destination.Traffic;
 import io.corduroy.log.PartitionLog;
 import io.corduroy.log.SegmentInfo;
 import io.corduroy.protocol.AdminColumn;
@@ -70,7 +70,7 @@ public final class AdminTables {
         cells.put(AdminColumn.OLDEST_MS, age(oldestMs, wallClockMs));
         cells.put(AdminColumn.RETAINED, Long.toString(destination.retainedCount()));
         cells.put(AdminColumn.RETAINED_BYTES, Long.toString(destination.retainedBytes()));
-        Traffic traffic = destination.traffic();
+        DestinationCounters traffic = destination.traffic();
         cells.put(AdminColumn.SENT, Long.toString(traffic.sent()));
         cells.put(AdminColumn.ACKNOWLEDGED, Long.toString(traffic.acknowledged()));
         cells.put(AdminColumn.REDELIVERED, Long.toString(traffic.redelivered()));
@@ -121,7 +121,7 @@ public final class AdminTables {
     }
 
     List<Map<String, String>> diagnosis(Destination queue, long nowMs) {
-        return Diagnosis.of(delivery(queue.subscriptions().get(0)), nowMs).stream()
+        return QueueDiagnosis.of(delivery(queue.subscriptions().get(0)), nowMs).stream()
                 .<Map<String, String>>map(finding -> {
                     Map<AdminColumn, String> cells = new LinkedHashMap<>();
                     cells.put(AdminColumn.PARTITION, Integer.toString(partition));
@@ -176,10 +176,10 @@ public final class AdminTables {
         cells.put(AdminColumn.SEGMENTS, Integer.toString(segments.size()));
         cells.put(AdminColumn.LIVE_BYTES, Long.toString((long) liveBytes));
         cells.put(AdminColumn.BATCHES, Long.toString(batches));
-        cells.put(AdminColumn.FORCES, Long.toString(fsyncs));
+        cells.put(AdminColumn.FSYNCS, Long.toString(fsyncs));
         cells.put(AdminColumn.SENT, Long.toString(state.traffic().sent()));
         cells.put(AdminColumn.ACKNOWLEDGED, Long.toString(state.traffic().acknowledged()));
-        cells.put(AdminColumn.DESTINATIONS, Integer.toString(shareCount()));
+        cells.put(AdminColumn.DESTINATIONS, Integer.toString(queuePartitionCount()));
         cells.put(AdminColumn.MESSAGES, Long.toString(messages[0]));
         cells.put(AdminColumn.CLIENTS, Long.toString(externalClients()));
         cells.put(AdminColumn.CONSUMERS, Long.toString(distinctConsumers(consumers)));
@@ -189,13 +189,14 @@ public final class AdminTables {
     }
 
     /** A consumer is open on every partition of its destination, and counts once. */
-    private static long distinctConsumers(Map<DestinationName, Long> byShare) {
+    private static long distinctConsumers(Map<DestinationName, Long> byQueuePartition) {
         Map<DestinationName, Long> byDestination = new LinkedHashMap<>();
-        byShare.forEach((share, count) -> byDestination.merge(share.withShare(0), count, Math::max));
+        byQueuePartition.forEach(
+                (queuePartition, count) -> byDestination.merge(queuePartition.withQueuePartition(0), count, Math::max));
         return byDestination.values().stream().mapToLong(Long::longValue).sum();
     }
 
-    private int shareCount() {
+    private int queuePartitionCount() {
         int[] count = new int[1];
         state.destinations().forEach(each -> count[0] += each.isOnlyLayoutOn(partition) ? 0 : 1);
         return count[0];
@@ -231,7 +232,7 @@ public final class AdminTables {
     }
 
     private long externalClients() {
-        List<Client> all = new ArrayList<>();
+        List<ClientState> all = new ArrayList<>();
         state.clients().forEach(all::add);
         return all.stream().filter(each -> !each.instance().isInternal()).count();
     }

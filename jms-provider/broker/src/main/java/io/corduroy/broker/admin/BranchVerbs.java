@@ -1,6 +1,6 @@
 package io.corduroy.broker.admin;
 
-import io.corduroy.broker.attachment.Refused;
+import io.corduroy.broker.attachment.RequestRefused;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.kafka.KafkaTransactions;
 import io.corduroy.broker.transaction.XABranches;
@@ -16,15 +16,15 @@ import java.util.Optional;
 /** Commits, rolls back and forgets XA branches, and aborts Kafka transactions, at an operator's request. */
 record BranchVerbs(Journal journal, TransactionTable transactions, XABranches branches, KafkaTransactions kafka) {
 
-    private static BranchId branch(AdminCall call) throws Refused {
+    private static BranchId branch(AdminCall call) throws RequestRefused {
         if (transactionalId(call).isPresent()) {
-            throw Refused.invalid(
+            throw RequestRefused.invalid(
                     "a Kafka transaction can only be rolled back; its producer commits it, and it leaves nothing to forget");
         }
         try {
             return BranchId.parse(call.request().required(AdminArgument.BRANCH));
         } catch (InvalidArgumentException e) {
-            throw Refused.invalid(String.valueOf(e.getMessage()));
+            throw RequestRefused.invalid(String.valueOf(e.getMessage()));
         }
     }
 
@@ -32,7 +32,7 @@ record BranchVerbs(Journal journal, TransactionTable transactions, XABranches br
         return KafkaTransactionName.idIn(call.request().required(AdminArgument.BRANCH));
     }
 
-    void decide(AdminCall call) throws Refused {
+    void decide(AdminCall call) throws RequestRefused {
         Optional<String> id = transactionalId(call);
         if (id.isPresent() && call.verb() == AdminVerb.TRANSACTION_ROLLBACK) {
             abort(call, id.get());
@@ -48,9 +48,9 @@ record BranchVerbs(Journal journal, TransactionTable transactions, XABranches br
                 () -> call.respond(transactions.rows(call.verb(), KafkaTransactionName.of(transactionalId), outcome)));
     }
 
-    private void decideBranch(AdminCall call) throws Refused {
+    private void decideBranch(AdminCall call) throws RequestRefused {
         if (!branches.mayDecideHeuristically()) {
-            throw new Refused(
+            throw new RequestRefused(
                     ErrorCode.RESOURCE_EXHAUSTED,
                     "too many heuristic outcomes are stored; forget those whose transaction managers no longer exist");
         }
@@ -69,7 +69,7 @@ record BranchVerbs(Journal journal, TransactionTable transactions, XABranches br
         });
     }
 
-    void forget(AdminCall call) throws Refused {
+    void forget(AdminCall call) throws RequestRefused {
         BranchId branch = branch(call);
         BranchState was = branches.forget(branch);
         journal.whenApplied(() -> call.respond(transactions.rows(call.verb(), branch, was)));

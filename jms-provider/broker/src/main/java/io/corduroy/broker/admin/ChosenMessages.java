@@ -34,7 +34,8 @@ final class ChosenMessages {
             // Without a layout, a queue partition does not know its number. It is then alone on its log, which the
             // check covers.
             if (address.delayed() == delayed
-                    && (!queue.hasLayout() || address.share() == queue.name().share())) {
+                    && (!queue.hasLayout()
+                            || address.queuePartition() == queue.name().queuePartition())) {
                 chosen.of(address.lane())
                         .computeIfAbsent(address.sequence(), any -> new HashSet<>())
                         .add(address.check());

@@ -20,8 +20,8 @@ import java.util.stream.Collectors;
 /** The connections and consumers of one partition, as rows for administrators. */
 record ClientTables(int partition, AttachedClients clients, LongSupplier clockMs) {
 
-    Listing.Source<AttachedClient> connections() {
-        return new Listing.Source<>() {
+    ListQuery.Source<AttachedClient> connections() {
+        return new ListQuery.Source<>() {
             @Override
             public void forEach(java.util.function.Consumer<AttachedClient> action) {
                 clients.external().forEach(action);
@@ -65,16 +65,16 @@ record ClientTables(int partition, AttachedClients clients, LongSupplier clockMs
         row.put(
                 AdminColumn.CONSUMER.key(),
                 consumers.stream()
-                        .filter(each -> !each.isClosed() && isOnFirstShare(each))
+                        .filter(each -> !each.isClosed() && isOnFirstQueuePartition(each))
                         .map(each -> String.valueOf(each.id()))
                         .collect(Collectors.joining(",")));
         return row;
     }
 
     /** On the other partitions of an explicit layout, the same consumer has other numbers. */
-    private static boolean isOnFirstShare(Consumer consumer) {
+    private static boolean isOnFirstQueuePartition(Consumer consumer) {
         Destination destination = consumer.destination();
-        return destination == null || destination.name().share() == 0;
+        return destination == null || destination.name().queuePartition() == 0;
     }
 
     /** The clients that a request selects: the one it names, or all. */
@@ -89,8 +89,8 @@ record ClientTables(int partition, AttachedClients clients, LongSupplier clockMs
     /** A consumer and what it belongs to. */
     record Listed(AttachedClient client, Consumer consumer, Destination destination) {}
 
-    Listing.Source<Listed> consumers(AdminRequest request) {
-        return new Listing.Source<>() {
+    ListQuery.Source<Listed> consumers(AdminRequest request) {
+        return new ListQuery.Source<>() {
             @Override
             public void forEach(java.util.function.Consumer<Listed> action) {
                 for (AttachedClient client : selected(request)) {
@@ -130,7 +130,7 @@ record ClientTables(int partition, AttachedClients clients, LongSupplier clockMs
         if (!destination.settings().layout().isEmpty()) {
             cells.put(
                     AdminColumn.STREAM_PARTITION,
-                    String.valueOf(destination.name().share()));
+                    String.valueOf(destination.name().queuePartition()));
         }
         SubscriptionDelivery delivery = consumer.delivery();
         if (delivery != null && !destination.isQueue()) {

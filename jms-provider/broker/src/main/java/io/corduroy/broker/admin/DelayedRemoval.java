@@ -1,6 +1,6 @@
 package io.corduroy.broker.admin;
 
-import io.corduroy.broker.attachment.Refused;
+import io.corduroy.broker.attachment.RequestRefused;
 import io.corduroy.broker.delivery.Dispatcher;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.record.DelayedChange;
@@ -11,8 +11,8 @@ import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.broker.state.destination.Subscription;
 import io.corduroy.broker.state.message.DelayedScan;
-import io.corduroy.broker.state.selector.SelectorProgress.Verdict;
 import io.corduroy.broker.state.selector.SelectorProgress;
+import io.corduroy.broker.state.selector.SelectorProgress.Verdict;
 import io.corduroy.broker.state.selector.SelectorView;
 import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.log.RecordBatch;
@@ -61,7 +61,7 @@ final class DelayedRemoval implements IncrementalTasks.SteppedTask, Dispatcher.R
             IncrementalTasks chores,
             AdminCall call,
             Order order)
-            throws Refused {
+            throws RequestRefused {
         this.state = state;
         this.journal = journal;
         this.parts = parts;

@@ -1,13 +1,13 @@
 package io.corduroy.broker.admin;
 
-import io.corduroy.broker.attachment.Refused;
+import io.corduroy.broker.attachment.RequestRefused;
 import io.corduroy.broker.connection.AttachedClients;
 import io.corduroy.broker.delivery.DeliveryPort;
 import io.corduroy.broker.delivery.Dispatcher;
-import io.corduroy.broker.destination.Deletions;
+import io.corduroy.broker.destination.DestinationDeleter;
+import io.corduroy.broker.destination.DestinationPlacement;
 import io.corduroy.broker.destination.LayoutFence;
-import io.corduroy.broker.destination.Outboxes;
-import io.corduroy.broker.destination.Placement;
+import io.corduroy.broker.destination.OutboxMover;
 import io.corduroy.broker.destination.TopicGathering;
 import io.corduroy.broker.destination.WildcardTopics;
 import io.corduroy.broker.journal.Journal;
@@ -28,8 +28,8 @@ import io.corduroy.protocol.DestinationSettings;
 import io.corduroy.protocol.DestinationType;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.InvalidArgumentException;
+import io.corduroy.protocol.QueueLayout;
 import io.corduroy.protocol.SettingTable;
-import io.corduroy.protocol.ShareLayout;
 import io.corduroy.protocol.routing.TopicPattern;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -48,8 +48,8 @@ final class DestinationVerbs {
     private final Dispatcher dispatcher;
     private final DeliveryPort port;
     private final AdminTables tables;
-    private final Placement placement;
-    private final Deletions deletions;
+    private final DestinationPlacement placement;
+    private final DestinationDeleter deletions;
     private final LayoutFence fence;
     private final LayoutChanges layouts;
     private final RuleDifferences rules;
@@ -68,30 +68,30 @@ final class DestinationVerbs {
         this.rules = parts.rules();
     }
 
-    void createDestination(AdminCall call, DestinationName.Kind kind) throws Refused, InvalidArgumentException {
+    void createDestination(AdminCall call, DestinationName.Kind kind) throws RequestRefused, InvalidArgumentException {
         DestinationName name = new DestinationName(kind, call.request().required(AdminArgument.NAME));
         checkCreation(call, kind);
         if (state.operations().blocks(name)) {
-            throw new Refused(ErrorCode.IN_USE, name + OperationState.BLOCKED);
+            throw new RequestRefused(ErrorCode.IN_USE, name + OperationState.BLOCKED);
         }
         create(call, name);
         journal.doneWhenApplied(call.link(), call.requestId());
     }
 
-    void create(AdminCall call, DestinationName name) throws Refused, InvalidArgumentException {
+    void create(AdminCall call, DestinationName name) throws RequestRefused, InvalidArgumentException {
         journal.createDestination(name, 0, checkCreation(call, name.kind()));
         rules.warnOfEffects(name);
     }
 
     /** Returns the settings to record. */
     Map<String, String> checkCreation(AdminCall call, DestinationName.Kind kind)
-            throws Refused, InvalidArgumentException {
+            throws RequestRefused, InvalidArgumentException {
         DestinationName name = new DestinationName(kind, call.request().required(AdminArgument.NAME));
         if (state.destination(name) != null) {
-            throw new Refused(ErrorCode.DESTINATION_CONFLICT, name + " exists already");
+            throw new RequestRefused(ErrorCode.DESTINATION_CONFLICT, name + " exists already");
         }
         if (TopicPattern.isWildcardTopic(name)) {
-            throw Refused.invalid(WildcardTopics.RESERVED);
+            throw RequestRefused.invalid(WildcardTopics.RESERVED);
         }
         Map<String, String> settings =
                 new LinkedHashMap<>(layouts.forCreation(name, call.request().settings()));
@@ -103,18 +103,18 @@ final class DestinationVerbs {
 
     private void requireValid(
             DestinationName name, DestinationType type, Map<String, String> settings, DestinationSettings before)
-            throws Refused {
+            throws RequestRefused {
         if (name.isOutbox() || namesOutbox(settings)) {
-            throw Refused.invalid(Outboxes.RESERVED);
+            throw RequestRefused.invalid(OutboxMover.RESERVED);
         }
         Optional<String> problem = SettingChecks.problemOf(name, type, settings, before, journal.configured(name));
         if (problem.isPresent()) {
-            throw Refused.invalid(problem.get());
+            throw RequestRefused.invalid(problem.get());
         }
         boolean partitioned =
                 !settings.getOrDefault(DestinationSetting.PARTITIONS.key(), "1").equals("1");
         if (partitioned && name.kind().isQueue() && "true".equals(settings.get(DestinationSetting.EXCLUSIVE.key()))) {
-            throw Refused.invalid(
+            throw RequestRefused.invalid(
                     name + " cannot be partitioned and exclusive: an exclusive consumer requires a single partition");
         }
     }
@@ -124,16 +124,16 @@ final class DestinationVerbs {
     }
 
     /** A copy of the settings, if the cluster level lets them be recorded. */
-    private Map<String, String> forLevel(Map<String, String> settings) throws Refused {
+    private Map<String, String> forLevel(Map<String, String> settings) throws RequestRefused {
         Optional<String> problem = ClusterLevel.problemOf(settings, journal.level());
         if (problem.isPresent()) {
-            throw Refused.invalid(problem.get());
+            throw RequestRefused.invalid(problem.get());
         }
         return new LinkedHashMap<>(settings);
     }
 
     /** The values that an alteration gives, and for the settings that it unsets the configured ones. */
-    Map<String, String> changesOf(AdminCall call) throws Refused, InvalidArgumentException {
+    Map<String, String> changesOf(AdminCall call) throws RequestRefused, InvalidArgumentException {
         Map<String, String> changes = call.request().settings();
         Set<DestinationSetting> unset = unsetBy(call);
         if (!unset.isEmpty()) {
@@ -159,12 +159,12 @@ final class DestinationVerbs {
     }
 
     /** Returns all settings as they will be. */
-    Map<String, String> checkAlteration(AdminCall call, Map<String, String> changes) throws Refused {
+    Map<String, String> checkAlteration(AdminCall call, Map<String, String> changes) throws RequestRefused {
         Destination destination = destination(call, AdminArgument.NAME);
         Map<String, String> settings = destination.settings().toMap();
         String stream = changes.get(DestinationSetting.STREAM.key());
         if (stream != null && Boolean.parseBoolean(stream) != destination.settings().stream()) {
-            throw Refused.invalid(
+            throw RequestRefused.invalid(
                     "setting \"stream\" of " + destination.name() + " cannot be changed; delete and recreate it");
         }
         settings.putAll(changes);
@@ -173,19 +173,19 @@ final class DestinationVerbs {
     }
 
     /** Messages and clients depend on a queue's partition count, so changing it replaces the queue. */
-    void alter(AdminCall call, Map<String, String> changes) throws Refused, InvalidArgumentException {
+    void alter(AdminCall call, Map<String, String> changes) throws RequestRefused, InvalidArgumentException {
         Destination destination = destination(call, AdminArgument.NAME);
         Map<String, String> settings = checkAlteration(call, changes);
         String partitions = String.valueOf(destination.settings().partitions());
         boolean sameCount = partitions.equals(settings.get(DestinationSetting.PARTITIONS.key()))
-                && destination.settings().layout().equals(ShareLayout.textIn(settings));
+                && destination.settings().layout().equals(QueueLayout.textIn(settings));
         if (call.link().isInternal()
                 && !destination.settings().stream()
                 && changes.containsKey(DestinationSetting.PARTITIONS.key())
                 && changes.size() == 1
                 && (sameCount || !placement.isHere(destination.name()))) {
             announceRepartitioning(call, destination);
-        } else if (sameCount || isCountForShare(call, destination, changes)) {
+        } else if (sameCount || isCountForQueuePartition(call, destination, changes)) {
             fence.cancelChanges(destination);
             Map<String, String> recorded = forLevel(changes);
             String origins = originsOf(call, changes);
@@ -209,52 +209,52 @@ final class DestinationVerbs {
             destination.origins().with(originsOf(call, changes)).putInto(recorded);
             deletions.replace(destination, recorded, announcement(destination), call.link(), call.requestId());
         } else {
-            throw new Refused(
+            throw new RequestRefused(
                     ErrorCode.IN_USE,
                     destination.name() + " is partitioned across " + partitions
                             + " partitions for as long as it exists; delete and recreate it");
         }
     }
 
-    /** A widening tells the new count to all shares, which report it while the home is offline. */
-    private boolean isCountForShare(AdminCall call, Destination share, Map<String, String> changes) {
+    /** A widening tells the new count to all queue partitions, which report it while the home is offline. */
+    private boolean isCountForQueuePartition(AdminCall call, Destination queuePartition, Map<String, String> changes) {
         return call.link().isInternal()
-                && share.settings().stream()
-                && !placement.isHome(share.name())
+                && queuePartition.settings().stream()
+                && !placement.isHome(queuePartition.name())
                 && changes.keySet().equals(Set.of(DestinationSetting.PARTITIONS.key()));
     }
 
-    private void announceRepartitioning(AdminCall call, Destination queue) throws Refused {
+    private void announceRepartitioning(AdminCall call, Destination queue) throws RequestRefused {
         Optional<String> ids = fence.immovable(queue);
         if (ids.isPresent()) {
-            throw new Refused(ErrorCode.IN_USE, queue.name() + " has " + ids.get());
+            throw new RequestRefused(ErrorCode.IN_USE, queue.name() + " has " + ids.get());
         }
         fence.announce(call.link().instance(), queue);
         call.link().done(call.requestId());
     }
 
-    void checkDeletion(AdminCall call) throws Refused {
+    void checkDeletion(AdminCall call) throws RequestRefused {
         Destination destination = destination(call, AdminArgument.NAME);
         Optional<String> use = call.request().flag(AdminArgument.FORCE)
                 ? deletions.obstacleToForcing(destination)
                 : deletions.useOf(destination);
         if (use.isPresent()) {
-            throw new Refused(ErrorCode.IN_USE, destination.name() + " has " + use.get());
+            throw new RequestRefused(ErrorCode.IN_USE, destination.name() + " has " + use.get());
         }
     }
 
-    void delete(AdminCall call) throws Refused {
+    void delete(AdminCall call) throws RequestRefused {
         if (call.address().ownTemporary()) {
             deleteNow(call);
             return;
         }
-        DestinationName share = nameIn(call, AdminArgument.NAME);
+        DestinationName queuePartition = nameIn(call, AdminArgument.NAME);
         if (call.request().flag(AdminArgument.FORCE)) {
-            fence.onForcedDeletion(share);
-        } else if (fence.isOpening(share)) {
-            throw new Refused(ErrorCode.IN_USE, share + " is being opened by a client; try again");
+            fence.onForcedDeletion(queuePartition);
+        } else if (fence.isOpening(queuePartition)) {
+            throw new RequestRefused(ErrorCode.IN_USE, queuePartition + " is being opened by a client; try again");
         }
-        if (!fence.isOpening(share)) {
+        if (!fence.isOpening(queuePartition)) {
             deleteNow(call);
             return;
         }
@@ -262,13 +262,13 @@ final class DestinationVerbs {
                 () -> { // the queue partition's creation may be appended already
                     try {
                         deleteNow(call);
-                    } catch (Refused e) {
+                    } catch (RequestRefused e) {
                         call.link().failed(call.requestId(), e.code, String.valueOf(e.getMessage()));
                     }
                 });
     }
 
-    private void deleteNow(AdminCall call) throws Refused {
+    private void deleteNow(AdminCall call) throws RequestRefused {
         Destination destination = destination(call, AdminArgument.NAME);
         if (call.request().flag(AdminArgument.FORCE) && call.link().early && destination.owner() != 0) {
             destination.abandon();
@@ -278,13 +278,13 @@ final class DestinationVerbs {
         } else if (call.request().flag(AdminArgument.FORCE)) {
             Optional<String> needed = deletions.obstacleToForcing(destination);
             if (needed.isPresent()) {
-                throw new Refused(ErrorCode.IN_USE, destination.name() + " has " + needed.get());
+                throw new RequestRefused(ErrorCode.IN_USE, destination.name() + " has " + needed.get());
             }
             journal.append(journal.write.destinationDeleted(destination.id()));
             journal.whenApplied(announcement(destination));
             journal.doneWhenApplied(call.link(), call.requestId());
         } else if (losesUncheckedRecords(call, destination)) {
-            throw new Refused(
+            throw new RequestRefused(
                     ErrorCode.IN_USE,
                     destination.name() + " has records that may be unread; add --force to delete it anyway");
         } else {
@@ -310,7 +310,7 @@ final class DestinationVerbs {
     }
 
     /** The queue or stream partition that a request addresses. */
-    static DestinationName shareOf(AdminCall call) {
+    static DestinationName queuePartitionOf(AdminCall call) {
         return nameIn(call, call.verb().destinationArgument().orElse(AdminArgument.NAME));
     }
 
@@ -318,7 +318,7 @@ final class DestinationVerbs {
         return new DestinationName(
                 isOfQueues(call.verb()) ? DestinationName.Kind.QUEUE : DestinationName.Kind.TOPIC,
                 call.request().required(argument),
-                isAddressed(call, argument) ? call.address().share() : 0);
+                isAddressed(call, argument) ? call.address().queuePartition() : 0);
     }
 
     private static boolean isAddressed(AdminCall call, AdminArgument argument) {
@@ -326,7 +326,7 @@ final class DestinationVerbs {
     }
 
     /** The queue or topic that an argument names: the temporary one only if there is no other. */
-    Destination destination(AdminCall call, AdminArgument argument) throws Refused {
+    Destination destination(AdminCall call, AdminArgument argument) throws RequestRefused {
         String name = call.request().required(argument);
         boolean queue = isOfQueues(call.verb());
         DestinationName lasting = nameIn(call, argument);
@@ -335,7 +335,7 @@ final class DestinationVerbs {
         Destination found = state.destination(lasting);
         found = found == null || call.address().ownTemporary() ? state.destination(temporary) : found;
         if (found == null || (isAddressed(call, argument) && !call.address().matches(found))) {
-            throw new Refused(ErrorCode.DESTINATION_UNKNOWN, lasting + " does not exist");
+            throw new RequestRefused(ErrorCode.DESTINATION_UNKNOWN, lasting + " does not exist");
         }
         if (!call.verb().isReadOnly()) {
             found.setIdleCandidate(false);
@@ -343,9 +343,9 @@ final class DestinationVerbs {
         return found;
     }
 
-    Listing.Source<Destination> list(AdminCall call) {
+    ListQuery.Source<Destination> list(AdminCall call) {
         boolean queues = isOfQueues(call.verb());
-        return new Listing.Source<>() {
+        return new ListQuery.Source<>() {
             @Override
             public void forEach(Consumer<Destination> action) {
                 forEachCandidate(call, each -> {
@@ -363,7 +363,7 @@ final class DestinationVerbs {
 
             @Override
             public Object identity(Destination item) {
-                return item.name().withShare(0);
+                return item.name().withQueuePartition(0);
             }
 
             @Override
@@ -394,8 +394,10 @@ final class DestinationVerbs {
         }
         List<Destination> named = new ArrayList<>();
         for (DestinationName.Kind kind : DestinationName.Kind.values()) {
-            for (int share = 0; share < ShareLayout.MAX_SHARES && kind.isQueue() == isOfQueues(call.verb()); share++) {
-                Destination found = state.destination(new DestinationName(kind, pattern, share));
+            for (int queuePartition = 0;
+                    queuePartition < QueueLayout.MAX_QUEUE_PARTITIONS && kind.isQueue() == isOfQueues(call.verb());
+                    queuePartition++) {
+                Destination found = state.destination(new DestinationName(kind, pattern, queuePartition));
                 if (found != null) {
                     named.add(found);
                 }
@@ -405,7 +407,7 @@ final class DestinationVerbs {
     }
 
     /** A topic with many subscriptions takes its turn among the lists. */
-    void statDestination(String user, AdminCall call, Listings listings) throws Refused {
+    void statDestination(String user, AdminCall call, ListQueryQueue listings) throws RequestRefused {
         Destination destination = destination(call, AdminArgument.NAME);
         fence.onRead(call.link().instance(), destination);
         if (destination.subscriptions().size() <= state.tuning().get(Threshold.ITEMS_PER_STEP)) {

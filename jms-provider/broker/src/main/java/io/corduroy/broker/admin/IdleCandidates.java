@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * Lists what a {@code delete-idle} command could delete. Busy candidates have rows too, because another partition of the same
  * destination may be idle.
  */
-record IdleCandidates(IdleRules rules, AdminRequest request) implements Listing.Source<IdleCandidates.Candidate> {
+record IdleCandidates(IdleRules rules, AdminRequest request) implements ListQuery.Source<IdleCandidates.Candidate> {
     /** A destination, or one of its subscriptions. */
     record Candidate(Destination destination, @Nullable Subscription subscription) {}
 
@@ -86,7 +86,7 @@ record IdleCandidates(IdleRules rules, AdminRequest request) implements Listing.
     @Override
     public int parts(Candidate item) {
         return rules.clients().all().size()
-                + Listing.PARTS_PER_STEP
+                + ListQuery.PARTS_PER_STEP
                         * Math.min(1, rules.state().transactions().size());
     }
 }

@@ -9,7 +9,7 @@ import io.corduroy.broker.record.IdleSettings;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.ShareLayout;
+import io.corduroy.protocol.QueueLayout;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
 import java.util.ArrayDeque;
@@ -23,11 +23,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Deletes idle queues and topics without rejecting a send. A send names its destination by a cached ID, so in a <i>round</i>
- * every client that may have the ID gives it up first. Its earlier sends arrive before its response, and its later ones follow
- * an open. Either cancels the deletion, and an open that is too late for that waits and creates the destination again.
+ * Deletes idle queues and topics without rejecting a send. A send names its destination by a cached ID, so in a
+ * <i>round</i> every client that may have the ID gives it up first. Its earlier sends arrive before its response, and
+ * its later ones follow an open. Either cancels the deletion, and an open that is too late for that waits and creates
+ * the destination again.
  *
- * <p>This state is volatile. See decisions/0120-destination-rules.md.
+ * <p>This state is transient. See decisions/0120-destination-rules.md.
  */
 public final class IdleDestinations {
 
@@ -88,7 +89,7 @@ public final class IdleDestinations {
     /** A send may have chosen this log partition already, so the destination must not be created again elsewhere. */
     private boolean returnsInPlace(DestinationName name) {
         return IdleSettings.isDeletable(name, journal.configured(name))
-                && (context.partition() == ShareLayout.GATHERING_PARTITION
+                && (context.partition() == QueueLayout.GATHERING_PARTITION
                         || TopicGathering.settingsFor(name, Map.of(), state, journal)
                                 .isEmpty());
     }

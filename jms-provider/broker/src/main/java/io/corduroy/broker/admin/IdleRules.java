@@ -1,10 +1,10 @@
 package io.corduroy.broker.admin;
 
 import io.corduroy.broker.attachment.AttachedClient;
-import io.corduroy.broker.attachment.Refused;
+import io.corduroy.broker.attachment.RequestRefused;
 import io.corduroy.broker.connection.AttachedClients;
 import io.corduroy.broker.delivery.SubscriptionDelivery;
-import io.corduroy.broker.destination.Deletions;
+import io.corduroy.broker.destination.DestinationDeleter;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.broker.state.destination.Subscription;
@@ -19,26 +19,26 @@ import java.util.Optional;
  * Decides whether a destination or subscription may be deleted for being idle. The list of candidates and the check of each
  * deletion use the same rules. A command's check runs in a prepared step, which keeps out sends and consumers until the outcome.
  */
-record IdleRules(PartitionState state, AttachedClients clients, Deletions deletions) {
-    void check(AdminRequest request, Destination destination) throws Refused {
+record IdleRules(PartitionState state, AttachedClients clients, DestinationDeleter deletions) {
+    void check(AdminRequest request, Destination destination) throws RequestRefused {
         long idleMs = idleMs(destination);
         check(request, destination.name().toString(), idleMs, obstacle(request, destination));
     }
 
-    void check(AdminRequest request, Subscription subscription) throws Refused {
+    void check(AdminRequest request, Subscription subscription) throws RequestRefused {
         long idleMs = idleMs(subscription);
         check(request, subscription.describe(), idleMs, obstacle(request, subscription));
     }
 
     private static void check(AdminRequest request, String subject, long idleMs, Optional<String> obstacle)
-            throws Refused {
+            throws RequestRefused {
         if (idleMs < request.durationMs(AdminArgument.IF_IDLE).orElseThrow()) {
-            throw new Refused(
+            throw new RequestRefused(
                     ErrorCode.IN_USE,
                     subject + (idleMs == 0 ? " is in use" : " is known to be idle for only " + idleMs + " ms"));
         }
         if (obstacle.isPresent()) {
-            throw new Refused(ErrorCode.IN_USE, subject + " " + obstacle.get());
+            throw new RequestRefused(ErrorCode.IN_USE, subject + " " + obstacle.get());
         }
     }
 

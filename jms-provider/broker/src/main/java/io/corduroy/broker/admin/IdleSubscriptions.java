@@ -38,7 +38,7 @@ final class IdleSubscriptions {
 
     void offer(Destination topic) {
         if (!topic.isQueue()
-                && topic.name().share() == 0
+                && topic.name().queuePartition() == 0
                 && context.shell().forwarder().isPresent()) {
             topic.subscriptions().stream().filter(this::isDue).forEach(due::add);
         }
@@ -69,7 +69,7 @@ final class IdleSubscriptions {
 
     private void delete(Subscription subscription) {
         Map<String, String> arguments =
-                new TreeMap<>(Unsubscriptions.deletionOf(subscription).arguments());
+                new TreeMap<>(UnsubscribeHandler.deletionOf(subscription).arguments());
         arguments.put(AdminArgument.IF_IDLE.key(), SettingText.formatDurationMs(limitMs(subscription)));
         arguments.put(AdminArgument.WITH_MESSAGES.key(), "true");
         String detail = subscription.describe() + " on "

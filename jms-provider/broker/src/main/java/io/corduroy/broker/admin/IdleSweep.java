@@ -1,11 +1,11 @@
 package io.corduroy.broker.admin;
 
 import io.corduroy.broker.connection.AttachedClients;
-import io.corduroy.broker.destination.Deletions;
+import io.corduroy.broker.destination.DestinationDeleter;
 import io.corduroy.broker.destination.TopicMoves;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.journal.PartitionContext;
-import io.corduroy.broker.port.Effects;
+import io.corduroy.broker.port.PartitionEffects;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.broker.tuning.Threshold;
@@ -18,7 +18,7 @@ public final class IdleSweep {
 
     private final PartitionState state;
     private final Journal journal;
-    private final Effects shell;
+    private final PartitionEffects shell;
     private final IdleDestinations destinations;
     private final IdleSubscriptions subscriptions;
     private int lastId;
@@ -27,7 +27,8 @@ public final class IdleSweep {
 
     private long dueMs = Long.MIN_VALUE;
 
-    public IdleSweep(PartitionContext context, AttachedClients clients, Deletions deletions, TopicMoves moves) {
+    public IdleSweep(
+            PartitionContext context, AttachedClients clients, DestinationDeleter deletions, TopicMoves moves) {
         this.state = context.state();
         this.journal = context.journal();
         this.shell = context.shell();

@@ -1,10 +1,10 @@
 package io.corduroy.broker.admin;
 
-import io.corduroy.broker.attachment.Refused;
+import io.corduroy.broker.attachment.RequestRefused;
 import io.corduroy.broker.connection.AttachedClients;
-import io.corduroy.broker.destination.Placement;
+import io.corduroy.broker.destination.DestinationPlacement;
 import io.corduroy.broker.journal.Journal;
-import io.corduroy.broker.port.Effects;
+import io.corduroy.broker.port.PartitionEffects;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.protocol.AdminColumn;
@@ -13,8 +13,8 @@ import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.InvalidArgumentException;
-import io.corduroy.protocol.ShareLayout;
-import io.corduroy.protocol.Spread;
+import io.corduroy.protocol.PartitionSet;
+import io.corduroy.protocol.QueueLayout;
 import io.corduroy.protocol.frame.Row;
 import io.corduroy.protocol.routing.TopicPattern;
 import java.util.ArrayList;
@@ -37,13 +37,18 @@ final class LayoutChanges {
     private final PartitionState state;
     private final Journal journal;
     private final AttachedClients clients;
-    private final Placement placement;
-    private final Effects shell;
+    private final DestinationPlacement placement;
+    private final PartitionEffects shell;
 
     /** Streams whose latest step is not applied yet. */
     private final Set<Integer> widening = new HashSet<>();
 
-    LayoutChanges(PartitionState state, Journal journal, AttachedClients clients, Placement placement, Effects shell) {
+    LayoutChanges(
+            PartitionState state,
+            Journal journal,
+            AttachedClients clients,
+            DestinationPlacement placement,
+            PartitionEffects shell) {
         this.state = state;
         this.journal = journal;
         this.clients = clients;
@@ -56,7 +61,7 @@ final class LayoutChanges {
         if (!placement.isHere(name)) {
             throw new InvalidArgumentException(name + " must be created on partition " + placement.partitionOf(name));
         }
-        if (name.kind().isQueue() && ShareLayout.textIn(given).equals(ShareLayout.GATHERED)) {
+        if (name.kind().isQueue() && QueueLayout.textIn(given).equals(QueueLayout.GATHERED)) {
             throw new InvalidArgumentException(name + " cannot be gathered: that layout is for topics");
         }
         Map<String, String> settings = new LinkedHashMap<>(given);
@@ -71,9 +76,9 @@ final class LayoutChanges {
             }
             settings.put(PARTITIONS, String.valueOf(count));
         }
-        if (count > shell.hashModulus() && ShareLayout.textIn(given).isEmpty()) {
+        if (count > shell.hashModulus() && QueueLayout.textIn(given).isEmpty()) {
             String configured = journal.configured(name).layout();
-            settings.put(LAYOUT, configured.isEmpty() ? ShareLayout.EVEN : configured);
+            settings.put(LAYOUT, configured.isEmpty() ? QueueLayout.EVEN : configured);
         }
         return settings;
     }
@@ -84,9 +89,9 @@ final class LayoutChanges {
         settings.remove(LAYOUT);
         settings.putAll(changes);
         settings = journal.withLayout(queue.name(), forCreation(queue.name(), settings));
-        String layout = ShareLayout.textIn(settings);
+        String layout = QueueLayout.textIn(settings);
         if (!layout.isEmpty()
-                && !ShareLayout.startsOn(layout, placement.partitionOf(queue.name()))
+                && !QueueLayout.startsOn(layout, placement.partitionOf(queue.name()))
                 && state.hasDuplicateIds(queue, false)) {
             throw new InvalidArgumentException(
                     queue.name()
@@ -96,14 +101,14 @@ final class LayoutChanges {
     }
 
     private static void requireCount(DestinationName name, int count) throws InvalidArgumentException {
-        if (count > Spread.MOST && name.kind().isQueue()) {
+        if (count > PartitionSet.MOST && name.kind().isQueue()) {
             throw new InvalidArgumentException(
-                    name + " cannot have " + count + " partitions: a queue has at most " + Spread.MOST);
+                    name + " cannot have " + count + " partitions: a queue has at most " + PartitionSet.MOST);
         }
     }
 
     private List<Integer> listedIn(Map<String, String> settings) throws InvalidArgumentException {
-        List<Integer> listed = ShareLayout.partitionsIn(ShareLayout.textIn(settings));
+        List<Integer> listed = QueueLayout.partitionsIn(QueueLayout.textIn(settings));
         for (int each : listed) {
             if (each > shell.partitionCount()) {
                 throw new InvalidArgumentException(
@@ -114,8 +119,8 @@ final class LayoutChanges {
     }
 
     /** Appends partitions to a stream's layout, or makes more of them writable. */
-    void widen(Destination stream, Map<String, String> changes) throws Refused, InvalidArgumentException {
-        ShareLayout before = placement.layoutOf(stream.name(), stream.settings());
+    void widen(Destination stream, Map<String, String> changes) throws RequestRefused, InvalidArgumentException {
+        QueueLayout before = placement.layoutOf(stream.name(), stream.settings());
         List<Integer> partitions = changes.containsKey(LAYOUT) ? listedIn(changes) : before.partitions();
         int writable = Math.max(before.writable(), Integer.parseInt(changes.getOrDefault(PARTITIONS, "1")));
         if (Collections.indexOfSubList(partitions, before.partitions()) != 0 || writable > before.size()) {
@@ -124,10 +129,11 @@ final class LayoutChanges {
         }
         requireCount(stream.name(), partitions.size());
         if (!widening.add(stream.id())) {
-            throw new Refused(ErrorCode.IN_USE, stream.name() + " is being altered by another request; try again");
+            throw new RequestRefused(
+                    ErrorCode.IN_USE, stream.name() + " is being altered by another request; try again");
         }
-        String id = before.isExplicit() ? before.id() : ShareLayout.idWithHome(journal.wallClockMs(), stream.id());
-        ShareLayout after = new ShareLayout(partitions, writable, id);
+        String id = before.isExplicit() ? before.id() : QueueLayout.idWithHome(journal.wallClockMs(), stream.id());
+        QueueLayout after = new QueueLayout(partitions, writable, id);
         journal.append(journal.write.destinationAltered(
                 stream.id(), Map.of(LAYOUT, after.text(), PARTITIONS, String.valueOf(writable))));
         journal.whenApplied(() -> {
@@ -139,13 +145,13 @@ final class LayoutChanges {
     /**
      * The layout of one topic, if this is its home.
      *
-     * @param held also as the topic's shares on this partition know it
+     * @param held also as the topic's stream partitions on this partition know it
      */
     List<Map<String, String>> of(String name, boolean held) {
         DestinationName topic = new DestinationName(DestinationName.Kind.TOPIC, name);
         List<Map<String, String>> rows = new ArrayList<>();
-        for (int share = 0; share < (held ? ShareLayout.MAX_SHARES : 1); share++) {
-            Destination found = state.destination(topic.withShare(share));
+        for (int queuePartition = 0; queuePartition < (held ? QueueLayout.MAX_QUEUE_PARTITIONS : 1); queuePartition++) {
+            Destination found = state.destination(topic.withQueuePartition(queuePartition));
             if (found != null && isListed(found, held)) {
                 rows.add(row(found));
             }
@@ -154,8 +160,8 @@ final class LayoutChanges {
     }
 
     /** The same for all topics. */
-    Listing.Source<Destination> all(boolean held) {
-        return new Listing.Source<>() {
+    ListQuery.Source<Destination> all(boolean held) {
+        return new ListQuery.Source<>() {
             @Override
             public void forEach(Consumer<Destination> action) {
                 state.destinations().forEach(each -> {
@@ -179,25 +185,25 @@ final class LayoutChanges {
         };
     }
 
-    /** Of the shares that were created with the same layout, the last one stands for all. */
+    /** Of the stream partitions that were created with the same layout, the last one stands for all. */
     private boolean isListed(Destination destination, boolean held) {
         DestinationName name = destination.name();
         if (name.kind() != DestinationName.Kind.TOPIC || TopicPattern.isWildcardTopic(name)) {
             return false;
         }
         return placement.isHere(name)
-                ? name.share() == 0
+                ? name.queuePartition() == 0
                 : held
                         && destination.settings().stream()
-                        && ShareLayout.partitionsIn(destination.settings().layout())
+                        && QueueLayout.partitionsIn(destination.settings().layout())
                                         .lastIndexOf(placement.partition())
-                                == name.share();
+                                == name.queuePartition();
     }
 
     private Map<String, String> row(Destination topic) {
         OptionalInt id = placement.isHome(topic.name())
                 ? OptionalInt.of(topic.id())
-                : ShareLayout.homeIdIn(ShareLayout.idIn(topic.settings().layout()));
+                : QueueLayout.homeIdIn(QueueLayout.idIn(topic.settings().layout()));
         Row row = AdminTables.row(
                 AdminVerb.TOPIC_LAYOUT,
                 Map.of(

@@ -7,8 +7,8 @@ import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.record.MessageRecord;
 import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.broker.state.destination.Subscription;
-import io.corduroy.broker.state.selector.SelectorProgress.Verdict;
 import io.corduroy.broker.state.selector.SelectorProgress;
+import io.corduroy.broker.state.selector.SelectorProgress.Verdict;
 import io.corduroy.broker.state.selector.SelectorView;
 import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.log.RecordBatch;
@@ -57,7 +57,7 @@ final class MessageRemoval implements IncrementalTasks.SteppedTask, Dispatcher.R
         void remove(Subscription subscription, List<LaneRange> ranges);
 
         /** Removes messages of the transient log. */
-        void removeVolatile(Subscription subscription, List<LaneRange> ranges);
+        void removeTransient(Subscription subscription, List<LaneRange> ranges);
     }
 
     /** Receives the result. */
@@ -178,7 +178,7 @@ final class MessageRemoval implements IncrementalTasks.SteppedTask, Dispatcher.R
         int oldest = -1;
         long oldestPosition = Long.MAX_VALUE;
         for (int lane = 0; lane < LaneRange.LANES; lane++) {
-            if (lane == LaneRange.FIRST_VOLATILE && oldest >= 0) {
+            if (lane == LaneRange.FIRST_TRANSIENT && oldest >= 0) {
                 return oldest;
             }
             LaneProgress progress = subscription.isDeleted() ? null : subscription.lane(lane);
@@ -298,7 +298,7 @@ final class MessageRemoval implements IncrementalTasks.SteppedTask, Dispatcher.R
             }
         }
         if (!withoutRecord.isEmpty()) {
-            removal.removeVolatile(subscription, withoutRecord);
+            removal.removeTransient(subscription, withoutRecord);
             removed += count(withoutRecord);
         }
         if (!records.isEmpty()) {

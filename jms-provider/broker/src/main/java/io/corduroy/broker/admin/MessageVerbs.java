@@ -1,10 +1,10 @@
 package io.corduroy.broker.admin;
 
-import io.corduroy.broker.attachment.Refused;
+import io.corduroy.broker.attachment.RequestRefused;
 import io.corduroy.broker.delivery.DeliveryPort;
 import io.corduroy.broker.delivery.Dispatcher;
-import io.corduroy.broker.destination.Outboxes;
-import io.corduroy.broker.destination.Placement;
+import io.corduroy.broker.destination.DestinationPlacement;
+import io.corduroy.broker.destination.OutboxMover;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.journal.PartitionContext;
 import io.corduroy.broker.record.DelayedChange;
@@ -33,8 +33,8 @@ final class MessageVerbs {
     private final DeliveryPort port;
     private final IncrementalTasks chores;
     private final AdminTables tables;
-    private final Placement placement;
-    private final Outboxes outboxes;
+    private final DestinationPlacement placement;
+    private final OutboxMover outboxes;
     private final DestinationParts parts;
     private final DestinationVerbs destinations;
 
@@ -55,7 +55,7 @@ final class MessageVerbs {
     }
 
     /** The task of a purge that is no step of an operation. */
-    IncrementalTasks.SteppedTask purge(AdminCall call) throws Refused {
+    IncrementalTasks.SteppedTask purge(AdminCall call) throws RequestRefused {
         if (call.request().flag(AdminArgument.DELAYED_ONLY)) {
             return changeDelayed(call, DelayedChange.Action.DELETE);
         }
@@ -63,14 +63,14 @@ final class MessageVerbs {
     }
 
     /** The task of a move that is no step of an operation. */
-    IncrementalTasks.SteppedTask move(AdminCall call) throws Refused {
+    IncrementalTasks.SteppedTask move(AdminCall call) throws RequestRefused {
         return call.request().flag(AdminArgument.DELAYED_ONLY)
                 ? changeDelayed(call, DelayedChange.Action.MOVE)
                 : move(call, AdminArgument.FROM, AdminArgument.TO, true);
     }
 
     /** The delayed messages that a request removes beside the available ones; empty if it leaves them. */
-    Optional<DelayedScan.Ends> delayedEnds(AdminCall call) throws Refused {
+    Optional<DelayedScan.Ends> delayedEnds(AdminCall call) throws RequestRefused {
         if (call.verb() != AdminVerb.MESSAGE_PURGE
                 || call.request().flag(AdminArgument.AVAILABLE_ONLY)
                 || call.request().count(AdminArgument.LIMIT).isPresent()) {
@@ -84,7 +84,7 @@ final class MessageVerbs {
 
     /** Delayed messages go first, so that they do not become due while a long backlog is purged. */
     IncrementalTasks.SteppedTask delayedFirst(AdminCall call, Optional<DelayedScan.Ends> ends, MessageRemoval available)
-            throws Refused {
+            throws RequestRefused {
         if (ends.isEmpty()) {
             return available;
         }
@@ -98,9 +98,9 @@ final class MessageVerbs {
     }
 
     /** The task of a request that concerns only delayed messages. */
-    DelayedRemoval changeDelayed(AdminCall call, DelayedChange.Action action) throws Refused {
+    DelayedRemoval changeDelayed(AdminCall call, DelayedChange.Action action) throws RequestRefused {
         if (call.request().flag(AdminArgument.AVAILABLE_ONLY)) {
-            throw Refused.invalid("\"delayed\" and \"available-only\" exclude each other");
+            throw RequestRefused.invalid("\"delayed\" and \"available-only\" exclude each other");
         }
         boolean moves = action == DelayedChange.Action.MOVE;
         Destination queue = destinations.destination(call, moves ? AdminArgument.FROM : AdminArgument.NAME);
@@ -108,7 +108,7 @@ final class MessageVerbs {
                 ? Optional.empty()
                 : state.replays().obstacleToDeleting(queue);
         if (obstacle.isPresent()) {
-            throw new Refused(ErrorCode.IN_USE, queue.name() + " has " + obstacle.get());
+            throw new RequestRefused(ErrorCode.IN_USE, queue.name() + " has " + obstacle.get());
         }
         Optional<DestinationName> to = moves ? Optional.of(targetOf(call, queue, AdminArgument.TO)) : Optional.empty();
         Optional<MoveRoom> room = to.map(local -> roomAt(call, AdminArgument.TO, local));
@@ -129,9 +129,9 @@ final class MessageVerbs {
      *
      * @param withinLimits as for a move
      */
-    MessageRemoval retry(AdminCall call, boolean withinLimits) throws Refused {
+    MessageRemoval retry(AdminCall call, boolean withinLimits) throws RequestRefused {
         if (state.replays().isFork(destinations.destination(call, AdminArgument.NAME))) {
-            throw Refused.invalid(
+            throw RequestRefused.invalid(
                     "a fork holds copies, so a retry would duplicate messages; use \"corduroy message move\"");
         }
         Optional<String> only = call.request()
@@ -149,13 +149,13 @@ final class MessageVerbs {
             });
         }
         if (only.isEmpty()) {
-            throw Refused.invalid("a retry on one partition requires dry-run or only-to");
+            throw RequestRefused.invalid("a retry on one partition requires dry-run or only-to");
         }
         return move(call, AdminArgument.NAME, AdminArgument.ONLY_TO, withinLimits)
                 .restrictTo(wanted);
     }
 
-    MessageRemoval purge(AdminCall call, MessageRemoval.Outcome outcome) throws Refused {
+    MessageRemoval purge(AdminCall call, MessageRemoval.Outcome outcome) throws RequestRefused {
         return purge(
                 call,
                 destinations
@@ -165,7 +165,7 @@ final class MessageVerbs {
                 outcome);
     }
 
-    MessageRemoval purge(AdminCall call, Subscription from, MessageRemoval.Outcome outcome) throws Refused {
+    MessageRemoval purge(AdminCall call, Subscription from, MessageRemoval.Outcome outcome) throws RequestRefused {
         return removal(call, from, outcome, new MessageRemoval.Removal() {
             @Override
             public void remove(Subscription subscription, List<LaneRange> ranges) {
@@ -176,21 +176,21 @@ final class MessageVerbs {
             }
 
             @Override
-            public void removeVolatile(Subscription subscription, List<LaneRange> ranges) {
-                ranges.forEach(range -> state.volatileChanges().acknowledge(subscription, range));
+            public void removeTransient(Subscription subscription, List<LaneRange> ranges) {
+                ranges.forEach(range -> state.transientChanges().acknowledge(subscription, range));
             }
         });
     }
 
-    private DestinationName targetOf(AdminCall call, Destination from, AdminArgument goal) throws Refused {
+    private DestinationName targetOf(AdminCall call, Destination from, AdminArgument goal) throws RequestRefused {
         DestinationName target =
                 new DestinationName(DestinationName.Kind.QUEUE, call.request().required(goal));
         if (target.isOutbox()) {
-            throw Refused.invalid(Outboxes.RESERVED);
+            throw RequestRefused.invalid(OutboxMover.RESERVED);
         }
         DestinationName to = localQueue(call, from, target, goal);
         if (from.name().equals(to)) {
-            throw Refused.invalid("cannot move messages from " + to + " to itself");
+            throw RequestRefused.invalid("cannot move messages from " + to + " to itself");
         }
         return to;
     }
@@ -214,11 +214,12 @@ final class MessageVerbs {
     }
 
     /** @param withinLimits false for a step of an atomic operation, which is used only for a target without limits */
-    MessageRemoval move(AdminCall call, AdminArgument source, AdminArgument goal, boolean withinLimits) throws Refused {
+    MessageRemoval move(AdminCall call, AdminArgument source, AdminArgument goal, boolean withinLimits)
+            throws RequestRefused {
         Destination from = destinations.destination(call, source);
         DestinationName to = targetOf(call, from, goal);
         if (dispatcher.of(from.subscriptions().get(0)).isWithholding()) {
-            throw new Refused(
+            throw new RequestRefused(
                     ErrorCode.IN_USE,
                     from.name()
                             + " is waiting for its consumers to reconnect, which may be processing these messages; retry after delivery.grace-period");
@@ -237,7 +238,7 @@ final class MessageVerbs {
                     }
 
                     @Override
-                    public void removeVolatile(Subscription subscription, List<LaneRange> ranges) {
+                    public void removeTransient(Subscription subscription, List<LaneRange> ranges) {
                         outboxes.move(MoveReason.COMMAND, subscription, List.of(), ranges, to);
                     }
                 });
@@ -246,7 +247,7 @@ final class MessageVerbs {
 
     /** Only the administration service moves to other partitions: it has checked that the target exists. */
     private DestinationName localQueue(AdminCall call, Destination from, DestinationName target, AdminArgument goal)
-            throws Refused {
+            throws RequestRefused {
         boolean missingOrTemporary = placement.isHere(target) && state.destination(target) == null;
         // The records of a fork name its source, where a later retry would duplicate them.
         boolean leavesFork = state.replays().isFork(from)
@@ -261,10 +262,10 @@ final class MessageVerbs {
         requireHere(target);
         Destination local = destinations.destination(call, goal);
         if (local.hasLayout()) {
-            throw Refused.invalid("a move to " + target + " must be sent to partition 0");
+            throw RequestRefused.invalid("a move to " + target + " must be sent to partition 0");
         }
         if (leavesFork && local.name().kind().isTemporary()) {
-            throw Refused.invalid("the messages of a fork cannot be moved to a temporary queue");
+            throw RequestRefused.invalid("the messages of a fork cannot be moved to a temporary queue");
         }
         return leavesFork ? outboxes.openFrom(from.name(), target) : local.name();
     }
@@ -273,9 +274,9 @@ final class MessageVerbs {
         call.respond(List.of(tables.affected(call.verb(), count)));
     }
 
-    private void requireHere(DestinationName target) throws Refused {
+    private void requireHere(DestinationName target) throws RequestRefused {
         if (!placement.isHere(target) && state.destination(target) == null) { // otherwise it has a queue partition here
-            throw Refused.invalid(target + " lives on partition " + placement.partitionOf(target)
+            throw RequestRefused.invalid(target + " lives on partition " + placement.partitionOf(target)
                     + ", the messages on partition " + partition
                     + ": only the administration service moves them between partitions, and not to a temporary queue");
         }
@@ -283,7 +284,7 @@ final class MessageVerbs {
 
     private MessageRemoval removal(
             AdminCall call, Subscription from, MessageRemoval.Outcome applied, MessageRemoval.Removal removal)
-            throws Refused {
+            throws RequestRefused {
         MessageRemoval.Outcome outcome = count -> journal.whenApplied(() -> applied.onRemoved(count));
         return new MessageRemoval(from, call.selector(), call.limit(), port, dispatcher, chores, removal, outcome)
                 .among(ChosenMessages.of(call, from.destination(), false));

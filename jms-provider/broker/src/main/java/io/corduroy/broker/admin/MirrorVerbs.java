@@ -1,6 +1,6 @@
 package io.corduroy.broker.admin;
 
-import io.corduroy.broker.attachment.Refused;
+import io.corduroy.broker.attachment.RequestRefused;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.storage.MirrorContacts;
 import io.corduroy.protocol.AdminArgument;
@@ -29,10 +29,10 @@ record MirrorVerbs(int partition, Journal journal, MirrorContacts contacts) {
         return row;
     }
 
-    void forget(AdminCall call) throws Refused {
+    void forget(AdminCall call) throws RequestRefused {
         String id = call.request().required(AdminArgument.MIRROR);
         if (!contacts.forget(id) && partition == 1) {
-            throw Refused.invalid("unknown mirror \"" + id + "\"; see \"corduroy mirror list\"");
+            throw RequestRefused.invalid("unknown mirror \"" + id + "\"; see \"corduroy mirror list\"");
         }
         journal.whenApplied(() -> call.respond(List.of()));
     }

@@ -1,12 +1,12 @@
 package io.corduroy.broker.admin;
 
-import io.corduroy.broker.destination.Arrival;
+import io.corduroy.broker.destination.ArrivalKind;
 import io.corduroy.broker.destination.Backlog;
-import io.corduroy.broker.destination.Overflow;
+import io.corduroy.broker.destination.ExceededLimit;
 import io.corduroy.broker.journal.PartitionContext;
 import io.corduroy.broker.port.LogKind;
 import io.corduroy.broker.state.destination.Destination;
-import io.corduroy.broker.state.destination.Load;
+import io.corduroy.broker.state.destination.MessageLoad;
 import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.Origin;
@@ -39,7 +39,7 @@ final class MoveRoom {
     private @Nullable Backlog backlog;
 
     /** Admitted since the last slice was appended. */
-    private Load slice = Load.NONE;
+    private MessageLoad slice = MessageLoad.NONE;
 
     private boolean hasMoved;
     private int reportsWithoutBytes;
@@ -83,8 +83,8 @@ final class MoveRoom {
     private void ask(IncrementalTasks.SteppedTask task) {
         Runnable read = () -> {
             Destination outbox = context.state().destination(local);
-            Load forwarding = outbox == null ? Load.NONE : outbox.backlog();
-            context.shell().forwarder().orElseThrow().readFullestShare(target, row -> {
+            MessageLoad forwarding = outbox == null ? MessageLoad.NONE : outbox.backlog();
+            context.shell().forwarder().orElseThrow().readFullestQueuePartition(target, row -> {
                 row.ifPresentOrElse(
                         cells -> onReport(cells, forwarding),
                         () -> whyStopped = target + " did not respond; try again");
@@ -107,7 +107,7 @@ final class MoveRoom {
     }
 
     /** A report lacks the bytes while the target is counting them. */
-    private void onReport(Map<String, String> row, Load forwarding) {
+    private void onReport(Map<String, String> row, MessageLoad forwarding) {
         Backlog reported = Backlog.parse(target, row);
         if (reported.settings().maxBytes() == 0
                 || !row.getOrDefault(AdminColumn.BYTES.key(), "").isEmpty()) {
@@ -137,9 +137,9 @@ final class MoveRoom {
 
     /** Whether the next message may move. After the first that may not, all others are only counted. */
     boolean admits(long bytes) {
-        Overflow full = backlog == null || !whyStopped.isEmpty()
+        ExceededLimit full = backlog == null || !whyStopped.isEmpty()
                 ? null
-                : backlog.plus(slice).overflow(Arrival.MOVE, bytes);
+                : backlog.plus(slice).overflow(ArrivalKind.MOVE, bytes);
         whyStopped = full == null ? whyStopped : full.text();
         if (whyStopped.isEmpty()) {
             slice = slice.plus(1, bytes);
@@ -154,11 +154,11 @@ final class MoveRoom {
         Destination queue = local.isOutbox() ? null : context.state().destination(local);
         if (slice.count() > 0 && queue != null) {
             parts.quotas().onAppended(queue, slice, LogKind.DURABLE, null);
-        } else if (slice.count() > 0 && backlog != null && backlog.limits(Arrival.MOVE)) {
+        } else if (slice.count() > 0 && backlog != null && backlog.limits(ArrivalKind.MOVE)) {
             backlog = null;
         }
         hasMoved |= slice.count() > 0;
-        slice = Load.NONE;
+        slice = MessageLoad.NONE;
     }
 
     /** The messages that matched and were left behind. */

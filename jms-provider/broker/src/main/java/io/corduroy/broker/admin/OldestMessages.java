@@ -101,7 +101,7 @@ public final class OldestMessages {
     }
 
     private static long address(int lane, long position, int recordIndex) {
-        return RelocatedRecord.address(position, recordIndex) << 1 | (lane < LaneRange.FIRST_VOLATILE ? 0 : 1);
+        return RelocatedRecord.address(position, recordIndex) << 1 | (lane < LaneRange.FIRST_TRANSIENT ? 0 : 1);
     }
 
     private static long remember(Heads heads, long address, RecordBatch batch, int recordIndex) {

@@ -1,9 +1,9 @@
 package io.corduroy.broker.admin;
 
 import io.corduroy.broker.attachment.AttachedClient;
-import io.corduroy.broker.attachment.Refused;
+import io.corduroy.broker.attachment.RequestRefused;
 import io.corduroy.broker.journal.Journal;
-import io.corduroy.broker.port.Effects;
+import io.corduroy.broker.port.PartitionEffects;
 import io.corduroy.broker.record.DecidedOperation;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.protocol.ErrorCode;
@@ -30,7 +30,7 @@ final class OperationCoordinator {
     private final int partition;
     private final PartitionState state;
     private final Journal journal;
-    private final Effects shell;
+    private final PartitionEffects shell;
     private final List<Waiter> waiters = new ArrayList<>();
     private final Map<String, Undecided> undecided = new LinkedHashMap<>();
     /** From the append of the decision until the end is applied. */
@@ -42,16 +42,16 @@ final class OperationCoordinator {
 
     private record Undecided(String lock, AttachedClient.LinkSide link) {}
 
-    OperationCoordinator(int partition, PartitionState state, Journal journal, Effects shell) {
+    OperationCoordinator(int partition, PartitionState state, Journal journal, PartitionEffects shell) {
         this.partition = partition;
         this.state = state;
         this.journal = journal;
         this.shell = shell;
     }
 
-    void begin(String lock, AttachedClient.LinkSide link, long requestId) throws Refused {
+    void begin(String lock, AttachedClient.LinkSide link, long requestId) throws RequestRefused {
         if (waiters.size() + undecided.size() + runs.size() >= MAX_OPERATIONS) {
-            throw new Refused(
+            throw new RequestRefused(
                     ErrorCode.RESOURCE_EXHAUSTED,
                     "partition " + partition + " has " + MAX_OPERATIONS + " unfinished operations; try again");
         }
@@ -62,10 +62,10 @@ final class OperationCoordinator {
         undecided.remove(id);
     }
 
-    void decide(String id, OperationPlan plan, AttachedClient.LinkSide link, long requestId) throws Refused {
+    void decide(String id, OperationPlan plan, AttachedClient.LinkSide link, long requestId) throws RequestRefused {
         Undecided open = undecided.remove(id);
         if (open == null) {
-            throw new Refused(
+            throw new RequestRefused(
                     ErrorCode.TRANSACTION_UNKNOWN,
                     "the operation was interrupted by a failover and has changed nothing; try again");
         }

@@ -2,8 +2,8 @@ package io.corduroy.broker.admin;
 
 import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.journal.Journal;
-import io.corduroy.broker.port.Effects;
 import io.corduroy.broker.port.Forwarder;
+import io.corduroy.broker.port.PartitionEffects;
 import io.corduroy.broker.record.DecidedOperation;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.frame.ServerFrame;
@@ -29,7 +29,7 @@ final class OperationRun {
     private final int partition;
     private final DecidedOperation operation;
     private final Journal journal;
-    private final Effects shell;
+    private final PartitionEffects shell;
     private final Runnable whenEnded;
     private final long startMs;
     private final ArrayDeque<List<Step>> stages = new ArrayDeque<>();
@@ -53,7 +53,8 @@ final class OperationRun {
         }
     }
 
-    OperationRun(int partition, DecidedOperation operation, Journal journal, Effects shell, Runnable whenEnded) {
+    OperationRun(
+            int partition, DecidedOperation operation, Journal journal, PartitionEffects shell, Runnable whenEnded) {
         this.partition = partition;
         this.operation = operation;
         this.journal = journal;

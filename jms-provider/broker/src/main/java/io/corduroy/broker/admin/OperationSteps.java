@@ -2,9 +2,9 @@ package io.corduroy.broker.admin;
 
 import io.corduroy.broker.access.Permissions;
 import io.corduroy.broker.attachment.AttachedClient;
-import io.corduroy.broker.attachment.Refused;
+import io.corduroy.broker.attachment.RequestRefused;
 import io.corduroy.broker.journal.Journal;
-import io.corduroy.broker.port.Effects;
+import io.corduroy.broker.port.PartitionEffects;
 import io.corduroy.broker.record.DecidedOperation;
 import io.corduroy.broker.record.PreparedStep;
 import io.corduroy.broker.state.PartitionState;
@@ -31,7 +31,7 @@ final class OperationSteps {
     private final int partition;
     private final PartitionState state;
     private final Journal journal;
-    private final Effects shell;
+    private final PartitionEffects shell;
     private final StepVerbs verbs;
     /** By operation. */
     private final Map<String, Watch> watches = new HashMap<>();
@@ -52,7 +52,7 @@ final class OperationSteps {
     /** Work on a request that may be refused. */
     @FunctionalInterface
     interface Work {
-        void run() throws Refused, InvalidArgumentException;
+        void run() throws RequestRefused, InvalidArgumentException;
 
         /** Runs the work, and responds if it is refused. */
         static void attempt(AttachedClient.LinkSide link, long requestId, Work work) {
@@ -60,13 +60,13 @@ final class OperationSteps {
                 work.run();
             } catch (InvalidArgumentException e) {
                 link.failed(requestId, ErrorCode.INVALID_ARGUMENT, String.valueOf(e.getMessage()));
-            } catch (Refused e) {
+            } catch (RequestRefused e) {
                 link.failed(requestId, e.code, String.valueOf(e.getMessage()));
             }
         }
     }
 
-    OperationSteps(int partition, PartitionState state, Journal journal, Effects shell, StepVerbs verbs) {
+    OperationSteps(int partition, PartitionState state, Journal journal, PartitionEffects shell, StepVerbs verbs) {
         this.partition = partition;
         this.state = state;
         this.journal = journal;
@@ -74,9 +74,9 @@ final class OperationSteps {
         this.verbs = verbs;
     }
 
-    static void requireFit(ByteBuffer record, Journal journal) throws Refused {
+    static void requireFit(ByteBuffer record, Journal journal) throws RequestRefused {
         if (record.remaining() > journal.maxRecordBytes()) {
-            throw Refused.invalid(
+            throw RequestRefused.invalid(
                     "the request is too long to be recorded: at most " + journal.maxRecordBytes() + " bytes");
         }
     }
@@ -88,12 +88,12 @@ final class OperationSteps {
             Map<String, String> arguments,
             AttachedClient.LinkSide link,
             long requestId)
-            throws Refused, InvalidArgumentException {
+            throws RequestRefused, InvalidArgumentException {
         AdminCall call = asked(verb, arguments, link, requestId);
-        DestinationName share = DestinationVerbs.shareOf(call);
+        DestinationName queuePartition = DestinationVerbs.queuePartitionOf(call);
         // The queue or stream partition's creation may be appended already.
         afterApplied(call, () -> {
-            Destination present = state.destination(share);
+            Destination present = state.destination(queuePartition);
             verbs.survey(
                     call,
                     (findings, rows) -> Work.attempt(link, requestId, () -> {
@@ -101,7 +101,7 @@ final class OperationSteps {
                         all.putAll(findings);
                         StepVerbs.dropConditions(all);
                         ByteBuffer record = new PreparedStep(
-                                        key, home, share, present == null ? 0 : present.id(), verb, all)
+                                        key, home, queuePartition, present == null ? 0 : present.id(), verb, all)
                                 .prepared();
                         requireFit(record, journal);
                         journal.append(record);
@@ -131,7 +131,7 @@ final class OperationSteps {
 
     /** A destination that was created again under the same name is not the one that the step was meant for. */
     private boolean isReplaced(PreparedStep step) {
-        Destination present = state.destination(step.share());
+        Destination present = state.destination(step.queuePartition());
         return present != null && step.destinationId() != 0 && present.id() != step.destinationId();
     }
 
@@ -147,7 +147,7 @@ final class OperationSteps {
     private AdminCall asked(String verb, Map<String, String> arguments, AttachedClient.LinkSide link, long requestId)
             throws InvalidArgumentException {
         Map<String, String> own = new LinkedHashMap<>(arguments);
-        ShareAddress address = ShareAddress.takeFrom(own);
+        QueuePartitionAddress address = QueuePartitionAddress.takeFrom(own);
         return new AdminCall(
                 partition,
                 link,

@@ -6,7 +6,7 @@ import io.corduroy.broker.access.PolicyEdits;
 import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.journal.PartitionContext;
-import io.corduroy.broker.port.Effects;
+import io.corduroy.broker.port.PartitionEffects;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
@@ -32,7 +32,7 @@ public final class PolicyReplication {
     private final int maxBytes;
     private final PartitionState state;
     private final Journal journal;
-    private final Effects shell;
+    private final PartitionEffects shell;
     private final Runnable onApplied;
     /** The highest version that each other partition has reported. */
     private final Map<Integer, Long> confirmed = new HashMap<>();

@@ -1,6 +1,6 @@
 package io.corduroy.broker.admin;
 
-import io.corduroy.broker.destination.Placement;
+import io.corduroy.broker.destination.DestinationPlacement;
 import io.corduroy.broker.journal.PartitionContext;
 import io.corduroy.broker.record.RecordFields;
 import io.corduroy.broker.settings.SettingReport;
@@ -35,7 +35,7 @@ public final class RuleDifferences {
     private static final String REMEDY = "\"corduroy destination apply-rules --dry-run\"";
 
     private final PartitionContext context;
-    private final Placement placement;
+    private final DestinationPlacement placement;
     private final SettingWarnings warnings;
 
     // The IDs of the destinations that differ: by a harmless change, or only by others. A deleted one goes when it
@@ -44,7 +44,7 @@ public final class RuleDifferences {
     private final Map<DestinationName, Integer> held = new LinkedHashMap<>();
     private boolean compared;
 
-    public RuleDifferences(PartitionContext context, Placement placement, SettingWarnings warnings) {
+    public RuleDifferences(PartitionContext context, DestinationPlacement placement, SettingWarnings warnings) {
         this.context = context;
         this.placement = placement;
         this.warnings = warnings;
@@ -186,8 +186,8 @@ public final class RuleDifferences {
     }
 
     /** A row for each destination that differs, in the form of {@link RuleRows}. */
-    Listing.Source<Destination> list() {
-        return new Listing.Source<>() {
+    ListQuery.Source<Destination> list() {
+        return new ListQuery.Source<>() {
             @Override
             public void forEach(Consumer<Destination> action) {
                 context.state().destinations().forEach(action);

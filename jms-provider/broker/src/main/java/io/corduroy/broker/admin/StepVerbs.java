@@ -1,8 +1,8 @@
 package io.corduroy.broker.admin;
 
-import io.corduroy.broker.attachment.Refused;
+import io.corduroy.broker.attachment.RequestRefused;
 import io.corduroy.broker.journal.Journal;
-import io.corduroy.broker.port.Effects;
+import io.corduroy.broker.port.PartitionEffects;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.broker.state.destination.Subscription;
@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
 record StepVerbs(
         PartitionState state,
         Journal journal,
-        Effects shell,
+        PartitionEffects shell,
         IncrementalTasks chores,
         DestinationVerbs destinations,
         SubscriptionVerbs subscriptions,
@@ -47,7 +47,7 @@ record StepVerbs(
     /** Carries out an ordinary request. */
     @FunctionalInterface
     interface Executor {
-        void execute(AdminCall call) throws Refused, InvalidArgumentException;
+        void execute(AdminCall call) throws RequestRefused, InvalidArgumentException;
     }
 
     /** Removes what {@link #survey} has found from the recorded arguments of a step. */
@@ -62,7 +62,7 @@ record StepVerbs(
      * Calls back with what must be recorded with a step, and the rows for the requester. A removal is fixed to the messages
      * that are there now, so that a late or repeated commit takes no others.
      */
-    void survey(AdminCall call, BiConsumer<Map<String, String>, List<Map<String, String>>> then) throws Refused {
+    void survey(AdminCall call, BiConsumer<Map<String, String>, List<Map<String, String>>> then) throws RequestRefused {
         switch (call.verb()) {
             case MESSAGE_PURGE, MESSAGE_MOVE, MESSAGE_RETRY -> {
                 MessageRemoval removal = removal(call);
@@ -97,7 +97,7 @@ record StepVerbs(
                 .orElse(Long.MAX_VALUE);
     }
 
-    private MessageRemoval removal(AdminCall call) throws Refused {
+    private MessageRemoval removal(AdminCall call) throws RequestRefused {
         return switch (call.verb()) {
             case MESSAGE_MOVE -> messages.move(call, AdminArgument.FROM, AdminArgument.TO, false);
             case MESSAGE_RETRY -> messages.retry(call, false);
@@ -106,7 +106,7 @@ record StepVerbs(
     }
 
     /** Refuses a step, or responds that it can be done. Changes nothing. */
-    void check(AdminCall call, List<Map<String, String>> surveyed) throws Refused, InvalidArgumentException {
+    void check(AdminCall call, List<Map<String, String>> surveyed) throws RequestRefused, InvalidArgumentException {
         switch (call.verb()) {
             case QUEUE_CREATE -> destinations.checkCreation(call, DestinationName.Kind.QUEUE);
             case QUEUE_DELETE, TOPIC_DELETE -> {
@@ -136,7 +136,7 @@ record StepVerbs(
                 return;
             }
             case MESSAGE_PURGE, MESSAGE_MOVE, MESSAGE_RETRY -> {} // checked by the survey
-            default -> throw Refused.invalid(call.verb().key() + " cannot be a step of an operation");
+            default -> throw RequestRefused.invalid(call.verb().key() + " cannot be a step of an operation");
         }
         call.respond(surveyed);
     }
@@ -152,9 +152,9 @@ record StepVerbs(
     }
 
     /** Carries out a step, or what is left of it. */
-    void commit(AdminCall call, Map<String, String> findings) throws Refused, InvalidArgumentException {
+    void commit(AdminCall call, Map<String, String> findings) throws RequestRefused, InvalidArgumentException {
         switch (call.verb()) {
-            case QUEUE_CREATE -> createWithShares(call);
+            case QUEUE_CREATE -> createWithQueuePartitions(call);
             case QUEUE_DELETE, TOPIC_DELETE -> executor.execute(with(call, AdminArgument.FORCE));
             case SUBSCRIPTION_DELETE -> deleteSubscription(call);
             case SUBSCRIPTION_CREATE -> {
@@ -175,7 +175,7 @@ record StepVerbs(
      * Other subscriptions may need the same entries, so each is visited. For a deep backlog, a purge does that in
      * slices.
      */
-    private void deleteSubscription(AdminCall call) throws Refused {
+    private void deleteSubscription(AdminCall call) throws RequestRefused {
         Subscription subscription = subscriptions.subscription(call);
         Runnable delete = () -> {
             journal.append(journal.write.subscriptionDeleted(subscription.id()));
@@ -221,20 +221,20 @@ record StepVerbs(
     private long[] endsIn(Map<String, String> findings) {
         long[] ends = numbersIn(findings.getOrDefault(ENDS, ""));
         if (!Long.toString(state.epoch()).equals(findings.get(EPOCH))) {
-            Arrays.fill(ends, LaneRange.FIRST_VOLATILE, ends.length, 0);
+            Arrays.fill(ends, LaneRange.FIRST_TRANSIENT, ends.length, 0);
         }
         return ends;
     }
 
     /** The target of a fork: the steps that follow need all its partitions. */
-    private void createWithShares(AdminCall call) throws Refused, InvalidArgumentException {
-        DestinationName name = DestinationVerbs.shareOf(call);
+    private void createWithQueuePartitions(AdminCall call) throws RequestRefused, InvalidArgumentException {
+        DestinationName name = DestinationVerbs.queuePartitionOf(call);
         if (state.destination(name) == null) {
             destinations.create(call, name);
         }
         journal.whenApplied(() -> shell.forwarder()
                 .orElseThrow()
-                .openShares(
+                .openQueuePartitions(
                         name,
                         reply -> reply.failure()
                                 .ifPresentOrElse(

@@ -23,9 +23,9 @@ import java.util.function.Consumer;
 record StreamTables(StreamReads reads) {
 
     /** The rows of {@link AdminVerb#STREAM_LAG}, oldest subscription first. */
-    Listing.Source<Subscription> lags(Destination stream) throws InvalidArgumentException {
+    ListQuery.Source<Subscription> lags(Destination stream) throws InvalidArgumentException {
         requireStream(stream);
-        return new Listing.Source<>() {
+        return new ListQuery.Source<>() {
             @Override
             public void forEach(Consumer<Subscription> action) {
                 stream.subscriptions().stream().filter(Subscription::isDurable).forEach(action);
@@ -83,7 +83,7 @@ record StreamTables(StreamReads reads) {
     private Map<AdminColumn, String> cells(Destination stream) {
         Map<AdminColumn, String> cells = new EnumMap<>(AdminColumn.class);
         cells.put(AdminColumn.NAME, stream.name().name());
-        cells.put(AdminColumn.STREAM_PARTITION, Integer.toString(stream.name().share()));
+        cells.put(AdminColumn.STREAM_PARTITION, Integer.toString(stream.name().queuePartition()));
 
         cells.put(AdminColumn.START_OFFSET, Long.toString(stream.startOffset()));
         cells.put(AdminColumn.END_OFFSET, Long.toString(stream.endOffset()));

@@ -1,6 +1,6 @@
 package io.corduroy.broker.admin;
 
-import io.corduroy.broker.attachment.Refused;
+import io.corduroy.broker.attachment.RequestRefused;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.state.PartitionState;
@@ -36,7 +36,7 @@ final class StreamTrims {
         this.reads = reads;
     }
 
-    void trim(AdminCall call, Destination stream) throws Refused, InvalidArgumentException {
+    void trim(AdminCall call, Destination stream) throws RequestRefused, InvalidArgumentException {
         check(stream);
         StreamStart before = StreamStart.parse(call.request().required(AdminArgument.BEFORE));
         if (before.value() == Streams.LATEST) {
@@ -52,27 +52,27 @@ final class StreamTrims {
         } else {
             throw new InvalidArgumentException(StreamStart.outOfRange(
                     stream.name().name(),
-                    stream.name().share(),
+                    stream.name().queuePartition(),
                     before.value(),
                     stream.startOffset(),
                     stream.endOffset()));
         }
     }
 
-    private void check(Destination stream) throws Refused {
+    private void check(Destination stream) throws RequestRefused {
         if (stream.isDeleted()) {
-            throw new Refused(ErrorCode.DESTINATION_UNKNOWN, stream.name() + " was deleted");
+            throw new RequestRefused(ErrorCode.DESTINATION_UNKNOWN, stream.name() + " was deleted");
         }
         if (!stream.settings().stream()) {
-            throw new Refused(ErrorCode.DESTINATION_CONFLICT, StreamReads.notAStream(stream));
+            throw new RequestRefused(ErrorCode.DESTINATION_CONFLICT, StreamReads.notAStream(stream));
         }
         if (stream.settings().compaction().policy() == Compaction.Policy.ON) {
-            throw new Refused(
+            throw new RequestRefused(
                     ErrorCode.IN_USE,
                     stream.name() + " keeps the newest value of every key; to trim it, set compact to with-retention");
         }
         if (state.replays().isPinned(stream)) {
-            throw new Refused(
+            throw new RequestRefused(
                     ErrorCode.RESOURCE_EXHAUSTED,
                     stream.name() + " is being replayed to a subscription; try again when that has finished");
         }
@@ -111,7 +111,7 @@ final class StreamTrims {
         }
         try {
             check(trim.stream);
-        } catch (Refused e) {
+        } catch (RequestRefused e) {
             trim.call.fail(e.code, String.valueOf(e.getMessage()));
             return false;
         }
@@ -132,7 +132,7 @@ final class StreamTrims {
                 Map.of(
                         AdminColumn.NAME, stream.name().name(),
                         AdminColumn.STREAM_PARTITION,
-                                Integer.toString(stream.name().share()),
+                                Integer.toString(stream.name().queuePartition()),
                         AdminColumn.START_OFFSET, Long.toString(Math.max(stream.startOffset(), trim.offset)),
                         AdminColumn.END_OFFSET, Long.toString(stream.endOffset()),
                         AdminColumn.DETAIL, trim.detail))));

@@ -26,7 +26,7 @@ final class SubscriptionTotals {
 
     void add(Subscription subscription, long wallClockMs) {
         messages += subscription.depth();
-        subscription.forEachResting(wallClockMs, (key, untilMs) -> delayed++);
+        subscription.forEachDelayedRedelivery(wallClockMs, (key, untilMs) -> delayed++);
         if (subscription.watcher() instanceof SubscriptionDelivery delivery) {
             inFlight += delivery.consumers().heldCount();
             consumers += delivery.consumers().openCount();

@@ -1,6 +1,6 @@
 package io.corduroy.broker.admin;
 
-import io.corduroy.broker.attachment.Refused;
+import io.corduroy.broker.attachment.RequestRefused;
 import io.corduroy.broker.delivery.DeliveryPort;
 import io.corduroy.broker.delivery.Dispatcher;
 import io.corduroy.broker.journal.Journal;
@@ -45,8 +45,8 @@ final class SubscriptionVerbs {
         this.destinations = destinations;
     }
 
-    Listing.Source<Subscription> list(AdminCall call) {
-        return new Listing.Source<>() {
+    ListQuery.Source<Subscription> list(AdminCall call) {
+        return new ListQuery.Source<>() {
             @Override
             public void forEach(Consumer<Subscription> action) {
                 String topic = call.request().text(AdminArgument.TOPIC).orElse("");
@@ -96,10 +96,10 @@ final class SubscriptionVerbs {
         }
     }
 
-    Listing.Source<Subscription> bindings(AdminRequest request) {
+    ListQuery.Source<Subscription> bindings(AdminRequest request) {
         Optional<String> topic = request.text(AdminArgument.TOPIC);
         Optional<String> queue = request.text(AdminArgument.QUEUE);
-        return new Listing.Source<>() {
+        return new ListQuery.Source<>() {
             @Override
             public void forEach(Consumer<Subscription> action) {
                 state.subscriptions()
@@ -139,7 +139,7 @@ final class SubscriptionVerbs {
         };
     }
 
-    private static boolean isListed(Subscription subscription, String topic, ShareAddress address) {
+    private static boolean isListed(Subscription subscription, String topic, QueuePartitionAddress address) {
         Destination destination = subscription.destination();
         if (destination.isQueue()
                 || subscription.isRelay()
@@ -149,7 +149,7 @@ final class SubscriptionVerbs {
         // An unnamed subscription cannot be recognized across stream partitions, so partition 0 stands for it.
         return address.given()
                 ? address.matches(destination)
-                : !subscription.spec().name().isEmpty() || destination.name().share() == 0;
+                : !subscription.spec().name().isEmpty() || destination.name().queuePartition() == 0;
     }
 
     private static SubscriptionSpec spec(AdminCall call) {
@@ -164,15 +164,15 @@ final class SubscriptionVerbs {
     }
 
     /** Returns whether this stream partition has the subscription already; others may still lack it. */
-    boolean checkCreation(AdminCall call) throws Refused {
+    boolean checkCreation(AdminCall call) throws RequestRefused {
         Destination topic = destinations.destination(call, AdminArgument.TOPIC);
         SubscriptionSpec spec = spec(call);
         if (spec.name().isEmpty()) {
-            throw Refused.invalid("a durable subscription requires a name");
+            throw RequestRefused.invalid("a durable subscription requires a name");
         }
         boolean replaces = call.request().flag(AdminArgument.REPLACE);
         if (replaces && Binding.of(call.request()).isEmpty()) {
-            throw Refused.invalid(
+            throw RequestRefused.invalid(
                     "only a binding can be replaced; the consumers of a subscription depend on its selector");
         }
         String text = call.request().text(AdminArgument.SELECTOR).orElse("");
@@ -181,7 +181,7 @@ final class SubscriptionVerbs {
                     && (replaces || each.selectorText().equals(text))
                     && each.destination().name().name().equals(topic.name().name());
             if (!same || (!call.address().given() && !replaces)) {
-                throw new Refused(
+                throw new RequestRefused(
                         ErrorCode.SUBSCRIPTION_CONFLICT, "subscription \"" + spec.name() + "\" exists already");
             }
             if (each.destination() == topic && !replaces) {
@@ -189,13 +189,14 @@ final class SubscriptionVerbs {
             }
         }
         if (topic.hasMoved()) {
-            throw new Refused(ErrorCode.IN_USE, topic.name() + " has just moved to another log partition; try again");
+            throw new RequestRefused(
+                    ErrorCode.IN_USE, topic.name() + " has just moved to another log partition; try again");
         }
         if (topic.name().kind().isTemporary()) {
-            throw Refused.invalid(topic.name() + " is temporary");
+            throw RequestRefused.invalid(topic.name() + " is temporary");
         }
         if (StreamSelectors.usesPosition(call.selector(), topic)) {
-            throw new Refused(ErrorCode.INVALID_SELECTOR, StreamSelectors.NO_POSITION);
+            throw new RequestRefused(ErrorCode.INVALID_SELECTOR, StreamSelectors.NO_POSITION);
         }
         return false;
     }
@@ -204,13 +205,13 @@ final class SubscriptionVerbs {
         call.respond(List.of(Map.of(AdminColumn.SUBSCRIPTION.key(), spec(call).name())));
     }
 
-    boolean exists(AdminCall call) throws Refused {
+    boolean exists(AdminCall call) throws RequestRefused {
         Destination topic = destinations.destination(call, AdminArgument.TOPIC);
-        Subscription found = state.subscription(spec(call), topic.name().share());
+        Subscription found = state.subscription(spec(call), topic.name().queuePartition());
         return found != null && found.destination() == topic;
     }
 
-    void createSubscription(AdminCall call) throws Refused {
+    void createSubscription(AdminCall call) throws RequestRefused {
         if (checkCreation(call)) {
             respondExisting(call);
             return;
@@ -254,15 +255,15 @@ final class SubscriptionVerbs {
         });
     }
 
-    Subscription subscription(AdminCall call) throws Refused {
+    Subscription subscription(AdminCall call) throws RequestRefused {
         Destination topic = destinations.destination(call, AdminArgument.TOPIC);
         SubscriptionSpec spec = spec(call);
-        Subscription found = state.subscription(spec, topic.name().share());
+        Subscription found = state.subscription(spec, topic.name().queuePartition());
         if (found == null || found.destination() != topic || found.spec().kind() != spec.kind()) {
             String hint = found == null || found.destination() != topic
                     ? ""
                     : spec.kind().isShared() ? "; it is unshared: omit --shared" : "; it is shared: add --shared";
-            throw new Refused(
+            throw new RequestRefused(
                     ErrorCode.SUBSCRIPTION_UNKNOWN,
                     topic.name() + " has no " + (spec.kind().isShared() ? "shared" : "unshared")
                             + " durable subscription \"" + spec.name() + "\" of client \"" + spec.clientId() + '"'
@@ -271,24 +272,24 @@ final class SubscriptionVerbs {
         return found;
     }
 
-    void checkDeletion(AdminCall call) throws Refused {
+    void checkDeletion(AdminCall call) throws RequestRefused {
         Subscription found = subscription(call);
         int consumers = dispatcher.of(found).consumers().openCount();
         if (consumers > 0 && !call.request().flag(AdminArgument.FORCE)) {
-            throw new Refused(
+            throw new RequestRefused(
                     ErrorCode.IN_USE,
                     "subscription \"" + found.spec().name() + "\" has " + consumers + " active consumers on "
                             + found.destination().name());
         }
     }
 
-    void deleteSubscription(AdminCall call) throws Refused {
+    void deleteSubscription(AdminCall call) throws RequestRefused {
         checkDeletion(call);
         journal.append(journal.write.subscriptionDeleted(subscription(call).id()));
         journal.doneWhenApplied(call.link(), call.requestId());
     }
 
-    void statSubscription(AdminCall call) throws Refused {
+    void statSubscription(AdminCall call) throws RequestRefused {
         Subscription found = subscription(call);
         new OldestMessageSearch(
                         List.of(found),

@@ -38,8 +38,8 @@ record TrafficTables(PartitionState state, Journal journal, AttachedClients clie
         }
     }
 
-    Listing.Source<Producer> producers(AdminRequest request) {
-        return new Listing.Source<>() {
+    ListQuery.Source<Producer> producers(AdminRequest request) {
+        return new ListQuery.Source<>() {
             @Override
             public void forEach(Consumer<Producer> action) {
                 forEachSender(
@@ -96,8 +96,8 @@ record TrafficTables(PartitionState state, Journal journal, AttachedClients clie
     }
 
     /** A row per sender; those of a user are merged later. */
-    Listing.Source<Sender> users(AdminRequest request) {
-        return new Listing.Source<>() {
+    ListQuery.Source<Sender> users(AdminRequest request) {
+        return new ListQuery.Source<>() {
             @Override
             public void forEach(Consumer<Sender> action) {
                 forEachSender(request, action);

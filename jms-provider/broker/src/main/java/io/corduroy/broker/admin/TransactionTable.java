@@ -1,8 +1,8 @@
 package io.corduroy.broker.admin;
 
 import io.corduroy.broker.state.PartitionState;
-import io.corduroy.broker.state.transaction.Decision;
-import io.corduroy.broker.state.transaction.Prepared;
+import io.corduroy.broker.state.transaction.CommitDecision;
+import io.corduroy.broker.state.transaction.PreparedTransaction;
 import io.corduroy.broker.state.transaction.Transaction;
 import io.corduroy.broker.state.transaction.TransactionName;
 import io.corduroy.broker.transaction.InDoubtTransactions;
@@ -62,8 +62,8 @@ public final class TransactionTable {
         Optional<Map<String, String>> row();
     }
 
-    Listing.Source<Listed> all(LongSupplier wallClockMs) {
-        return new Listing.Source<>() {
+    ListQuery.Source<Listed> all(LongSupplier wallClockMs) {
+        return new ListQuery.Source<>() {
             @Override
             public void forEach(Consumer<Listed> action) {
                 state.transactions().forEach(each -> action.accept(() -> rowIfOpen(each, wallClockMs.getAsLong())));
@@ -100,12 +100,12 @@ public final class TransactionTable {
     }
 
     private Map<String, String> row(Transaction transaction, long wallClockMs) {
-        Prepared prepared = transaction.prepared();
+        PreparedTransaction prepared = transaction.prepared();
         String word = "open";
         String coordinator = "";
         if (prepared != null) {
             word = inDoubt.isAsking(transaction.id()) ? "in doubt" : "prepared";
-            coordinator = Integer.toString(prepared.isDecidedHere() ? partition : prepared.decider());
+            coordinator = Integer.toString(prepared.isDecidedHere() ? partition : prepared.coordinator());
         }
         Map<AdminColumn, String> cells = cells(transaction.name(), word, coordinator);
         if (prepared != null && prepared.branch() != null) {
@@ -125,7 +125,7 @@ public final class TransactionTable {
         cells.put(AdminColumn.TRANSACTION, KafkaTransactionName.of(view.transactionalId()));
         cells.put(AdminColumn.PARTITION, Integer.toString(partition));
         cells.put(AdminColumn.STATE, word);
-        cells.put(AdminColumn.DECIDER, Integer.toString(partition));
+        cells.put(AdminColumn.COORDINATOR, Integer.toString(partition));
         cells.put(AdminColumn.AGE_MS, Long.toString(Math.max(0, wallClockMs - view.startedMs())));
         cells.put(AdminColumn.USER, view.owner());
         cells.put(AdminColumn.TOPICS, topicsOf(view));
@@ -141,7 +141,7 @@ public final class TransactionTable {
         return more > 0 ? named + " and " + more + " more" : named;
     }
 
-    private Map<String, String> row(Decision decision) {
+    private Map<String, String> row(CommitDecision decision) {
         return AdminTables.row(
                 AdminVerb.TRANSACTION_LIST, cells(decision.name(), "committed", Integer.toString(partition)));
     }
@@ -151,7 +151,7 @@ public final class TransactionTable {
         cells.put(AdminColumn.TRANSACTION, name.instance() + "/" + name.session() + "/" + name.number());
         cells.put(AdminColumn.PARTITION, Integer.toString(partition));
         cells.put(AdminColumn.STATE, word);
-        cells.put(AdminColumn.DECIDER, coordinator);
+        cells.put(AdminColumn.COORDINATOR, coordinator);
         return cells;
     }
 }

@@ -1,11 +1,11 @@
 package io.corduroy.broker.attachment;
 
 import io.corduroy.broker.collection.NumberMap;
+import io.corduroy.broker.delivery.BodyChunkReader;
 import io.corduroy.broker.delivery.Consumer;
-import io.corduroy.broker.delivery.PieceReader;
 import io.corduroy.broker.port.ClientIdentity;
-import io.corduroy.broker.port.Effects;
-import io.corduroy.broker.state.client.Client;
+import io.corduroy.broker.port.PartitionEffects;
+import io.corduroy.broker.state.client.ClientState;
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.LogPoint;
@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The volatile state of a client instance: its link, consumers and open transactions. */
+/** The transient state of a client instance: its link, consumers and open transactions. */
 public final class AttachedClient {
     public static final int FIRST_PRUNING = 16;
 
@@ -37,11 +37,11 @@ public final class AttachedClient {
     public final WorkQueue work;
 
     /** The chunk reader of the current or previous link. */
-    public @Nullable PieceReader chunkReader;
+    public @Nullable BodyChunkReader chunkReader;
 
     public LinkSide link;
-    /** Null until the attachment is applied or promised. */
-    public @Nullable Client client;
+    /** Null until the attachment is applied or registered early. */
+    public @Nullable ClientState client;
     /** Consumers of the previous link, until the client has resumed. */
     public NumberMap<Consumer> stale = new NumberMap<>();
 
@@ -99,7 +99,7 @@ public final class AttachedClient {
     private @Nullable ClientTraffic traffic;
 
     public AttachedClient(
-            ClientInstanceId instance, ClientIdentity info, Effects shell, int partition, WorkQueue work) {
+            ClientInstanceId instance, ClientIdentity info, PartitionEffects shell, int partition, WorkQueue work) {
         this.work = work;
         this.instance = instance;
         this.info = info;
@@ -107,8 +107,8 @@ public final class AttachedClient {
     }
 
     /** The durable side, once the attachment is applied. */
-    public Client client() {
-        Client found = client;
+    public ClientState client() {
+        ClientState found = client;
         if (found == null) {
             throw new IllegalStateException("client " + instance + " is not attached");
         }
@@ -162,7 +162,7 @@ public final class AttachedClient {
     /** One link of the client. Its responses never go to the next link, which restarts request IDs. */
     public static final class LinkSide implements Consumer.ConsumerLink {
         private final ClientInstanceId instance;
-        private final Effects shell;
+        private final PartitionEffects shell;
         private final int partition;
         private final int protocolVersion;
         private boolean open = true;
@@ -175,7 +175,7 @@ public final class AttachedClient {
 
         private LogPoint reported = LogPoint.NONE;
 
-        public LinkSide(ClientInstanceId instance, Effects shell, int partition, int protocolVersion) {
+        public LinkSide(ClientInstanceId instance, PartitionEffects shell, int partition, int protocolVersion) {
             this.protocolVersion = protocolVersion;
             this.instance = instance;
             this.shell = shell;

@@ -5,7 +5,7 @@ import io.corduroy.broker.delivery.SessionName;
 import io.corduroy.broker.delivery.UndecidedSession;
 import io.corduroy.broker.state.destination.Subscription;
 import io.corduroy.broker.state.duplicate.SentId;
-import io.corduroy.broker.state.transaction.Prepared;
+import io.corduroy.broker.state.transaction.PreparedTransaction;
 import io.corduroy.broker.state.transaction.Transaction;
 import io.corduroy.broker.state.transaction.TransactionName;
 import io.corduroy.protocol.BranchId;
@@ -54,7 +54,7 @@ public final class TransactionDraft {
 
     /** Acknowledged messages and their consumer, which gets them back on rollback. */
     public record HeldBefore(Subscription subscription, int consumerId, RedeliveryPolicy redelivery, LaneRange range) {
-        public boolean isVolatile() {
+        public boolean isTransient() {
             return !subscription.isDurable(range.lane());
         }
     }
@@ -75,10 +75,10 @@ public final class TransactionDraft {
         if (!open.name().instance().isInternal()) {
             draft.duplicateIds.addAll(open.duplicateIds());
         }
-        Prepared prepared = open.prepared();
+        PreparedTransaction prepared = open.prepared();
         if (prepared != null) {
             draft.prepared = true;
-            draft.coordinator = prepared.decider();
+            draft.coordinator = prepared.coordinator();
             draft.branch = prepared.branch();
             draft.others = prepared.others();
         }

@@ -1,4 +1,4 @@
-/** Internal: the leader's volatile state for one client. Confined to the partition's thread. */
+/** Internal: the leader's transient state for one client. Confined to the partition's thread. */
 @NullMarked
 package io.corduroy.broker.attachment;
 

@@ -1,6 +1,5 @@
 package io.corduroy.broker.collection;
 
-import io.corduroy.broker.state.destination.Subscription;
 import java.util.Arrays;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +16,7 @@ public abstract class LongKeyTable {
 
     private static final long MULTIPLIER = 0x9E37_79B9_7F4A_7C15L;
     private static final int RUN = 8;
-    private static final long RUN_BITS = Subscription.key(0, RUN - 1);
+    private static final long RUN_BITS = MessageKey.of(0, RUN - 1);
 
     protected long[] keys;
     /** Null marks a free slot. */
@@ -32,7 +31,7 @@ public abstract class LongKeyTable {
     /**
      * Takes the value arrays; those in use have the same length, a power of two.
      *
-     * @param messageKeys whether to place the keys as {@link Subscription#key}s
+     * @param messageKeys whether to place the keys as {@link MessageKey#of}s
      */
     protected LongKeyTable(boolean messageKeys, @Nullable Object[] objects, int[] ints, long[] longs) {
         this.messageKeys = messageKeys;
@@ -150,7 +149,7 @@ public abstract class LongKeyTable {
         if (!messageKeys) {
             return (int) ((key * MULTIPLIER) >>> 32) & mask;
         }
-        long sequence = Subscription.sequenceOf(key);
+        long sequence = MessageKey.sequenceOf(key);
         // The top bits of the product distribute consecutive runs evenly.
         long mixed = Long.rotateRight(key & ~RUN_BITS, Long.SIZE - Long.numberOfLeadingZeros(RUN_BITS)) * MULTIPLIER;
         return (int) ((mixed >>> Long.numberOfLeadingZeros(mask)) + (sequence & (RUN - 1))) & mask;

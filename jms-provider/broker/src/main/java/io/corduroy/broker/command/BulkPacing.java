@@ -44,9 +44,9 @@ final class BulkPacing {
 
     /** Whether a command may run now. If not, ask again at {@link #nextDueMs}. */
     boolean admits(AttachedClient client, Command command, long nowMs) {
-        if (command instanceof ClientFrame.SendPiece chunk && chunk.persistent()) {
+        if (command instanceof ClientFrame.SendChunk chunk && chunk.persistent()) {
             return takes(client, session(chunk.producer(), nowMs), chunk.bytes().remaining(), nowMs);
-        } else if (command instanceof ClientFrame.Send send && send.persistent() && send.pieces() == 0) {
+        } else if (command instanceof ClientFrame.Send send && send.persistent() && send.chunks() == 0) {
             if (send.transaction() != 0) {
                 return admitsInTransaction(client, send, nowMs);
             }

@@ -1,11 +1,11 @@
 package io.corduroy.broker.command;
 
-import io.corduroy.broker.admin.Administration;
+import io.corduroy.broker.admin.AdminRequestHandler;
 import io.corduroy.broker.admin.IdleDestinations;
 import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.connection.AttachedClients;
-import io.corduroy.broker.consume.Deliveries;
-import io.corduroy.broker.consume.Subscriptions;
+import io.corduroy.broker.consume.ConsumerHandler;
+import io.corduroy.broker.consume.SettlementHandler;
 import io.corduroy.broker.delivery.Consumer;
 import io.corduroy.broker.destination.RelayMigration;
 import io.corduroy.broker.destination.TopicMoves;
@@ -13,10 +13,10 @@ import io.corduroy.broker.group.GroupCoordinator;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.journal.PartitionContext;
 import io.corduroy.broker.kafka.KafkaTransactions;
-import io.corduroy.broker.send.Sends;
+import io.corduroy.broker.send.SendHandler;
 import io.corduroy.broker.state.destination.Subscription;
 import io.corduroy.broker.stream.StreamReads;
-import io.corduroy.broker.transaction.Transactions;
+import io.corduroy.broker.transaction.TransactionHandler;
 import io.corduroy.broker.transaction.XABranches;
 import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.log.LogFullException;
@@ -36,16 +36,16 @@ public final class CommandRouter implements ClientFrame.CommandHandler {
     private final int partition;
     private final Journal journal;
     private final AttachedClients clients;
-    private final Sends sends;
+    private final SendHandler sends;
     private final GroupCoordinator groups;
     private final KafkaTransactions kafka;
     private final StreamReads streams;
     private final RequestLimits limits;
-    private final Transactions transactions;
+    private final TransactionHandler transactions;
     private final XABranches branches;
-    private final Deliveries deliveries;
-    private final Subscriptions subscriptions;
-    private final Administration administration;
+    private final SettlementHandler deliveries;
+    private final ConsumerHandler subscriptions;
+    private final AdminRequestHandler administration;
     private final DestinationOpener opener;
     private final FrameRules rules;
     private final TopicMoves moves;
@@ -57,15 +57,15 @@ public final class CommandRouter implements ClientFrame.CommandHandler {
     public CommandRouter(
             PartitionContext context,
             AttachedClients clients,
-            Sends sends,
+            SendHandler sends,
             GroupCoordinator groups,
             KafkaTransactions kafka,
             StreamReads streams,
             RequestLimits limits,
-            Transactions transactions,
+            TransactionHandler transactions,
             XABranches branches,
-            Deliveries deliveries,
-            Administration administration,
+            SettlementHandler deliveries,
+            AdminRequestHandler administration,
             DestinationOpener opener,
             RelayMigration relays,
             IdleDestinations idle,
@@ -82,7 +82,7 @@ public final class CommandRouter implements ClientFrame.CommandHandler {
         this.transactions = transactions;
         this.branches = branches;
         this.deliveries = deliveries;
-        this.subscriptions = new Subscriptions(context.state(), journal, deliveries);
+        this.subscriptions = new ConsumerHandler(context.state(), journal, deliveries);
         this.administration = administration;
         this.opener = opener;
         this.moves = opener.moves();
@@ -96,7 +96,7 @@ public final class CommandRouter implements ClientFrame.CommandHandler {
             if (client.attaching
                     && client.deferred.size() < MAX_DEFERRED
                     && !(command instanceof ClientFrame.Send)
-                    && !(command instanceof ClientFrame.SendPiece)) {
+                    && !(command instanceof ClientFrame.SendChunk)) {
                 client.deferred.add(KeptCommand.copyOf(command)); // pipelined behind Attach
             } else {
                 refuse(client, command, ErrorCode.PROTOCOL, "attach to partition " + partition + " first");
@@ -173,7 +173,7 @@ public final class CommandRouter implements ClientFrame.CommandHandler {
     public void refuse(AttachedClient client, ClientFrame.Command command, ErrorCode code, String text) {
         if (command instanceof ClientFrame.Send send) {
             client.link.send(new ServerFrame.SendRejected(partition, send.producer(), send.sequence(), code, text));
-        } else if (command instanceof ClientFrame.SendPiece chunk) {
+        } else if (command instanceof ClientFrame.SendChunk chunk) {
             client.link.send(new ServerFrame.SendRejected(partition, chunk.producer(), chunk.sequence(), code, text));
         } else if (command.requestId() != 0) {
             client.link.failed(command.requestId(), code, text);
@@ -222,14 +222,14 @@ public final class CommandRouter implements ClientFrame.CommandHandler {
     }
 
     @Override
-    public void onSendPiece(ClientFrame.SendPiece command) {
+    public void onSendChunk(ClientFrame.SendChunk command) {
         sends.onSendChunk(client(), command);
     }
 
     @Override
     public void onOpenConsumer(ClientFrame.OpenConsumer command) {
         AttachedClient client = client();
-        subscriptions.onOpenConsumer(client, command, new Subscriptions.Replacement() {
+        subscriptions.onOpenConsumer(client, command, new ConsumerHandler.Replacement() {
             @Override
             public boolean start(Subscription replaced, Runnable deleteHere, Runnable onFailed) {
                 return administration
@@ -322,7 +322,7 @@ public final class CommandRouter implements ClientFrame.CommandHandler {
     }
 
     @Override
-    public void onFetchPiece(ClientFrame.FetchPiece command) {
+    public void onFetchChunk(ClientFrame.FetchChunk command) {
         deliveries.onFetchChunk(client(), command);
     }
 

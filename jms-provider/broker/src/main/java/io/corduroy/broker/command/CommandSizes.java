@@ -46,7 +46,7 @@ public final class CommandSizes {
     static int messageBytes(ClientFrame.Command command) {
         if (command instanceof ClientFrame.Send send) {
             return send.message().remaining();
-        } else if (command instanceof ClientFrame.SendPiece chunk) {
+        } else if (command instanceof ClientFrame.SendChunk chunk) {
             return chunk.bytes().remaining();
         }
         return command instanceof ClientFrame.Append append

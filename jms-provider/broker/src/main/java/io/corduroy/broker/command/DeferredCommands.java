@@ -4,13 +4,13 @@ import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.delivery.Consumer;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.state.PartitionState;
-import io.corduroy.broker.state.client.Producer;
+import io.corduroy.broker.state.client.ProducerSequences;
 import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.log.Admission;
 import io.corduroy.log.PartitionLog;
 import io.corduroy.protocol.AdminVerb;
-import io.corduroy.protocol.frame.ClientFrame.Command;
 import io.corduroy.protocol.frame.ClientFrame;
+import io.corduroy.protocol.frame.ClientFrame.Command;
 import io.corduroy.protocol.frame.KeptCommand;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -162,7 +162,7 @@ public final class DeferredCommands {
         if (consumer != null) {
             return consumer.redelivery().isOfGateway() ? OptionalInt.empty() : OptionalInt.of(consumer.session());
         }
-        Producer producer = producerOf(command) == 0 ? null : state.producer(producerOf(command));
+        ProducerSequences producer = producerOf(command) == 0 ? null : state.producer(producerOf(command));
         return producer == null ? OptionalInt.empty() : OptionalInt.of(producer.session());
     }
 
@@ -183,7 +183,7 @@ public final class DeferredCommands {
         }
         // A crash must not find a message consumed and its session's earlier send lost. A gateway does not show its
         // clients' sessions.
-        Producer own = client.client().producer(consumer.session());
+        ProducerSequences own = client.client().producer(consumer.session());
         return !consumer.redelivery().isOfGateway() && (own == null || !line.counts.containsKey(own.number()));
     }
 
@@ -234,7 +234,7 @@ public final class DeferredCommands {
     private static long producerOf(Command command) {
         return command instanceof ClientFrame.Send send
                 ? send.producer()
-                : command instanceof ClientFrame.SendPiece chunk ? chunk.producer() : 0;
+                : command instanceof ClientFrame.SendChunk chunk ? chunk.producer() : 0;
     }
 
     private void count(Line line, Command command, int sign) {

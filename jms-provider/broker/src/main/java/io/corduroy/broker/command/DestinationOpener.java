@@ -2,9 +2,9 @@ package io.corduroy.broker.command;
 
 import io.corduroy.broker.access.Right;
 import io.corduroy.broker.attachment.AttachedClient;
+import io.corduroy.broker.destination.DestinationPlacement;
 import io.corduroy.broker.destination.LayoutFence;
-import io.corduroy.broker.destination.Outboxes;
-import io.corduroy.broker.destination.Placement;
+import io.corduroy.broker.destination.OutboxMover;
 import io.corduroy.broker.destination.TopicGathering;
 import io.corduroy.broker.destination.TopicMoves;
 import io.corduroy.broker.destination.WildcardTopics;
@@ -22,7 +22,11 @@ import java.util.Map;
 
 /** Opens a destination for a client, and creates it if that is allowed. */
 public record DestinationOpener(
-        PartitionContext context, Placement placement, LayoutFence fence, WildcardTopics wildcards, TopicMoves moves) {
+        PartitionContext context,
+        DestinationPlacement placement,
+        LayoutFence fence,
+        WildcardTopics wildcards,
+        TopicMoves moves) {
     void onOpen(AttachedClient client, ClientFrame.OpenDestination command) {
         DestinationName name = command.destination();
         if (name.name().isEmpty() || name.name().length() > DestinationName.MAX_NAME_LENGTH) {
@@ -122,13 +126,13 @@ public record DestinationOpener(
             throws InvalidArgumentException {
         DestinationName name = command.destination();
         if (name.isOutbox()) {
-            throw new InvalidArgumentException(Outboxes.RESERVED);
+            throw new InvalidArgumentException(OutboxMover.RESERVED);
         }
         boolean temporary = name.kind().isTemporary();
         if (!placement.isHome(name)) {
             DestinationSettings ofHome = DestinationSettings.DEFAULTS.with(settings);
             if (!settings.isEmpty() && placement.holds(name, ofHome)) {
-                context.journal().createShare(name, ofHome);
+                context.journal().createQueuePartition(name, ofHome);
             }
         } else if (command.create() && (temporary || context.config().autoCreate() || client.instance.isInternal())) {
             context.journal()

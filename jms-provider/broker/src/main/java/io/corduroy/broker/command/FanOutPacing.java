@@ -6,8 +6,8 @@ import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.broker.tuning.Threshold;
-import io.corduroy.protocol.frame.ClientFrame.Command;
 import io.corduroy.protocol.frame.ClientFrame;
+import io.corduroy.protocol.frame.ClientFrame.Command;
 import io.corduroy.protocol.message.BatchSummary;
 import org.jspecify.annotations.Nullable;
 

@@ -6,7 +6,7 @@ import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.delivery.Browser;
 import io.corduroy.broker.delivery.Consumer;
 import io.corduroy.broker.delivery.SubscriptionDelivery;
-import io.corduroy.broker.destination.Placement;
+import io.corduroy.broker.destination.DestinationPlacement;
 import io.corduroy.broker.port.PartitionSettings;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.destination.Destination;
@@ -15,7 +15,7 @@ import io.corduroy.broker.transaction.XABranches;
 import io.corduroy.protocol.BranchId;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSettings;
-import io.corduroy.protocol.ShareLayout;
+import io.corduroy.protocol.QueueLayout;
 import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.routing.TopicPattern;
@@ -38,7 +38,7 @@ public final class FrameRules {
         rule(ClientFrame.OpenConsumer.class, FrameRules::openConsumer);
         rule(ClientFrame.Read.class, (rules, client, frame) -> rules.denialToRead(client, frame.destinationId()));
         rule(ClientFrame.FindOffset.class, (rules, client, frame) -> rules.denialToSee(client, frame.destinationId()));
-        rule(ClientFrame.SendPiece.class, (rules, client, chunk) -> rules.sendChunk(client));
+        rule(ClientFrame.SendChunk.class, (rules, client, chunk) -> rules.sendChunk(client));
         rule(
                 ClientFrame.Unsubscribe.class,
                 (rules, client, frame) -> rules.subscription(client, rules.state.subscription(frame.subscription())));
@@ -77,7 +77,7 @@ public final class FrameRules {
         allow(ClientFrame.Receipt.class);
         allow(ClientFrame.Acknowledge.class);
         allow(ClientFrame.Release.class);
-        allow(ClientFrame.FetchPiece.class);
+        allow(ClientFrame.FetchChunk.class);
         allow(ClientFrame.Commit.class);
         allow(ClientFrame.Rollback.class);
         allow(ClientFrame.Prepare.class);
@@ -85,14 +85,15 @@ public final class FrameRules {
 
     private final PartitionSettings config;
     private final PartitionState state;
-    private final Placement placement;
+    private final DestinationPlacement placement;
     private final XABranches branches;
 
     private interface Rule<T> {
         Optional<String> denial(FrameRules rules, AttachedClient client, T command);
     }
 
-    public FrameRules(PartitionSettings config, PartitionState state, Placement placement, XABranches branches) {
+    public FrameRules(
+            PartitionSettings config, PartitionState state, DestinationPlacement placement, XABranches branches) {
         this.config = config;
         this.state = state;
         this.placement = placement;
@@ -166,7 +167,7 @@ public final class FrameRules {
                     : user(client).denialToSee(name);
         }
         if (!command.settings().isEmpty() && !placement.isHome(name)) {
-            return share(client, name, command.settings());
+            return queuePartition(client, name, command.settings());
         }
         boolean temporary = name.kind().isTemporary();
         if (command.create() && temporary && !client.access.mayName(name)) {
@@ -183,8 +184,8 @@ public final class FrameRules {
     }
 
     /** The client supplies a queue partition's settings, so any but the configured ones count as its choice. */
-    private Optional<String> share(AttachedClient client, DestinationName name, Map<String, String> settings) {
-        if (!ShareLayout.idIn(ShareLayout.textIn(settings)).isEmpty()) {
+    private Optional<String> queuePartition(AttachedClient client, DestinationName name, Map<String, String> settings) {
+        if (!QueueLayout.idIn(QueueLayout.textIn(settings)).isEmpty()) {
             return user(client).denialToSee(name); // LayoutFence takes the settings from the home
         }
         if (name.kind() != DestinationName.Kind.QUEUE) {

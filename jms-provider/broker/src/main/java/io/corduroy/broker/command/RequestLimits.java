@@ -5,8 +5,8 @@ import io.corduroy.broker.connection.AttachedClients;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.limit.MemoryLimits;
 import io.corduroy.broker.port.PartitionSettings;
-import io.corduroy.broker.state.Footprint.Usage;
-import io.corduroy.broker.state.Footprint;
+import io.corduroy.broker.state.HeapFootprint;
+import io.corduroy.broker.state.HeapFootprint.Usage;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.protocol.AdminArgument;
@@ -126,9 +126,10 @@ public final class RequestLimits {
     private @Nullable String admitDestination(ClientFrame.OpenDestination command) {
         DestinationName name = command.destination();
         boolean temporary = name.kind().isTemporary();
-        boolean share = !command.settings().isEmpty();
-        boolean creates = state.destination(name) == null && (share || (command.create() && (temporary || autoCreate)));
-        return creates ? admitCreation(Footprint.destinationBytes(name.name()), temporary || share) : null;
+        boolean queuePartition = !command.settings().isEmpty();
+        boolean creates =
+                state.destination(name) == null && (queuePartition || (command.create() && (temporary || autoCreate)));
+        return creates ? admitCreation(HeapFootprint.destinationBytes(name.name()), temporary || queuePartition) : null;
     }
 
     private @Nullable String admitCreation(long bytes, boolean mayUseReserve) {
@@ -140,15 +141,15 @@ public final class RequestLimits {
             return null; // it replaces itself
         }
         SubscriptionSpec spec = command.subscription();
-        String refusal =
-                memory.admitEndpoint(ENDPOINT_BYTES + Footprint.selectorBytes(command.selector()), openCount(client));
+        String refusal = memory.admitEndpoint(
+                ENDPOINT_BYTES + HeapFootprint.selectorBytes(command.selector()), openCount(client));
         Destination topic = state.destination(command.destinationId());
         boolean subscribes = spec.kind() != SubscriptionSpec.Kind.QUEUE
                 && !command.mode().isBrowser()
-                && state.subscription(spec, topic == null ? 0 : topic.name().share()) == null;
+                && state.subscription(spec, topic == null ? 0 : topic.name().queuePartition()) == null;
         if (refusal == null && subscribes) {
             refusal = admitCreation(
-                    Footprint.subscriptionBytes(spec, command.selector()),
+                    HeapFootprint.subscriptionBytes(spec, command.selector()),
                     !spec.kind().isDurable());
         }
         refusal = unlessResuming(client, refusal);
@@ -161,8 +162,8 @@ public final class RequestLimits {
         if (!subscribes && !verb.equals(AdminVerb.QUEUE_CREATE.key()) && !verb.equals(AdminVerb.TOPIC_CREATE.key())) {
             return null;
         }
-        long bytes = Footprint.destinationBytes(argument(command, AdminArgument.NAME))
-                + Footprint.selectorBytes(argument(command, AdminArgument.SELECTOR));
+        long bytes = HeapFootprint.destinationBytes(argument(command, AdminArgument.NAME))
+                + HeapFootprint.selectorBytes(argument(command, AdminArgument.SELECTOR));
         String refusal = admitCreation(bytes, true);
         if (refusal != null || !subscribes) {
             return refusal;
@@ -202,7 +203,7 @@ public final class RequestLimits {
                 usage.add((long) EXTRA_BYTES * extraSessions(client));
                 client.sessions.forEach(session -> usage.add((long) EXTRA_BYTES * session.ofBranches.size()));
                 client.consumers.forEach(
-                        consumer -> usage.add(ENDPOINT_BYTES + Footprint.selectorBytes(consumer.selectorText())));
+                        consumer -> usage.add(ENDPOINT_BYTES + HeapFootprint.selectorBytes(consumer.selectorText())));
             }
         });
         return usage;

@@ -2,23 +2,27 @@ package io.corduroy.broker.command;
 
 import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.connection.AttachedClients;
-import io.corduroy.broker.consume.Deliveries;
+import io.corduroy.broker.consume.SettlementHandler;
 import io.corduroy.broker.delivery.Consumer;
-import io.corduroy.broker.send.Sends;
-import io.corduroy.broker.state.client.Client;
+import io.corduroy.broker.send.SendHandler;
+import io.corduroy.broker.state.client.ClientState;
 import io.corduroy.broker.transaction.InDoubtTransactions;
-import io.corduroy.broker.transaction.Transactions;
+import io.corduroy.broker.transaction.TransactionHandler;
 import io.corduroy.protocol.ClientInstanceId;
 import java.util.List;
 
 /** Releases a session's resources when it closes or its client is gone. */
 public final class SessionCleanup implements AttachedClients.Sessions {
-    private final Sends sends;
-    private final Transactions transactions;
+    private final SendHandler sends;
+    private final TransactionHandler transactions;
     private final InDoubtTransactions inDoubt;
-    private final Deliveries deliveries;
+    private final SettlementHandler deliveries;
 
-    public SessionCleanup(Sends sends, Transactions transactions, InDoubtTransactions inDoubt, Deliveries deliveries) {
+    public SessionCleanup(
+            SendHandler sends,
+            TransactionHandler transactions,
+            InDoubtTransactions inDoubt,
+            SettlementHandler deliveries) {
         this.sends = sends;
         this.transactions = transactions;
         this.inDoubt = inDoubt;
@@ -50,7 +54,7 @@ public final class SessionCleanup implements AttachedClients.Sessions {
     }
 
     @Override
-    public void endSession(Client client, AttachedClient.SessionSide session) {
+    public void endSession(ClientState client, AttachedClient.SessionSide session) {
         sends.onSessionClosed(client, session);
     }
 

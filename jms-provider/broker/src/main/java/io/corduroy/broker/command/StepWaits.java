@@ -1,7 +1,7 @@
 package io.corduroy.broker.command;
 
 import io.corduroy.broker.admin.IdleDestinations;
-import io.corduroy.broker.admin.Operations;
+import io.corduroy.broker.admin.OperationHandler;
 import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.destination.TopicMoves;
 import io.corduroy.broker.journal.Journal;
@@ -9,8 +9,8 @@ import io.corduroy.broker.record.PreparedStep;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.frame.ClientFrame.Command;
 import io.corduroy.protocol.frame.ClientFrame;
+import io.corduroy.protocol.frame.ClientFrame.Command;
 import io.corduroy.protocol.frame.KeptCommand;
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
@@ -32,7 +32,7 @@ final class StepWaits {
 
     private final PartitionState state;
     private final Journal journal;
-    private final Operations operations;
+    private final OperationHandler operations;
     private final TopicMoves moves;
     private final IdleDestinations idle;
     private final Map<AttachedClient.LinkSide, Waiting> waiting = new LinkedHashMap<>();
@@ -41,7 +41,12 @@ final class StepWaits {
 
     private record Waiting(AttachedClient client, ArrayDeque<Command> commands) {}
 
-    StepWaits(PartitionState state, Journal journal, Operations operations, TopicMoves moves, IdleDestinations idle) {
+    StepWaits(
+            PartitionState state,
+            Journal journal,
+            OperationHandler operations,
+            TopicMoves moves,
+            IdleDestinations idle) {
         this.idle = idle;
         this.moves = moves;
         this.state = state;
@@ -111,11 +116,11 @@ final class StepWaits {
     /** Until when a command waits for the steps that are prepared now; 0 if none concerns it. */
     private long waitEndMs(Command command) {
         if (command instanceof ClientFrame.OpenDestination open) {
-            return waitEndMs(open.destination(), PreparedStep::blocksShare);
+            return waitEndMs(open.destination(), PreparedStep::blocksQueuePartition);
         } else if (command instanceof ClientFrame.Send send) {
-            return waitEndMs(send.destinationId(), PreparedStep::blocksShare);
+            return waitEndMs(send.destinationId(), PreparedStep::blocksQueuePartition);
         } else if (command instanceof ClientFrame.Append append) {
-            return waitEndMs(append.destinationId(), PreparedStep::blocksShare);
+            return waitEndMs(append.destinationId(), PreparedStep::blocksQueuePartition);
         } else if (command instanceof ClientFrame.OpenConsumer open) {
             return waitEndMs(open.destinationId(), step -> step.blocksConsumer(open.subscription()));
         }
@@ -127,8 +132,8 @@ final class StepWaits {
         return destination == null ? 0 : waitEndMs(destination.name(), blocks);
     }
 
-    private long waitEndMs(DestinationName share, Predicate<PreparedStep> blocks) {
-        return state.operations().preparedOn(share).stream()
+    private long waitEndMs(DestinationName queuePartition, Predicate<PreparedStep> blocks) {
+        return state.operations().preparedOn(queuePartition).stream()
                 .filter(blocks)
                 .mapToLong(step -> operations.sinceMs(step) + MAX_WAIT_MS)
                 .max()

@@ -7,7 +7,7 @@ import io.corduroy.broker.journal.PartitionContext;
 import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.limit.WarningRate;
 import io.corduroy.broker.port.LogKind;
-import io.corduroy.broker.port.Logs;
+import io.corduroy.broker.port.PartitionLogs;
 import io.corduroy.broker.record.CompactionMark;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.destination.Destination;
@@ -45,19 +45,19 @@ public final class Compactor {
     /** By stream, the earliest time of its next pass. */
     private final NumberMap<Long> notBeforeMs = new NumberMap<>();
 
-    private Workspace workspace;
+    private CompactionWorkspace workspace;
     private long[] destinations = {};
     private int visited;
     private long nextRoundMs;
-    private @Nullable Pass pass;
+    private @Nullable CompactionPass pass;
     private boolean marking;
 
     /** @param perStep about how many messages a step handles */
-    public Compactor(PartitionContext context, Logs logs, Dispatcher dispatcher, int perStep) {
+    public Compactor(PartitionContext context, PartitionLogs logs, Dispatcher dispatcher, int perStep) {
         this.partition = context.partition();
         this.state = context.state();
         this.journal = context.journal();
-        workspace = new Workspace(
+        workspace = new CompactionWorkspace(
                 logs,
                 journal,
                 dispatcher,
@@ -103,7 +103,7 @@ public final class Compactor {
                 continue;
             }
             if (!state.replays().isPinned(stream) && PassSchedule.isDue(stream, lane, journal.wallClockMs())) {
-                pass = new Pass(workspace, stream, lane);
+                pass = new CompactionPass(workspace, stream, lane);
                 return true;
             }
             work += STREAM_WORK;
@@ -128,7 +128,7 @@ public final class Compactor {
         return true;
     }
 
-    private boolean step(Pass running) {
+    private boolean step(CompactionPass running) {
         if (running.isObsolete() || state.replays().isPinned(running.stream)) {
             return giveUp(running, false);
         }
@@ -137,7 +137,7 @@ public final class Compactor {
         if (journal.space.isInUse()) {
             roomBytes = Math.min(journal.maxRecordBytes(), journal.space.budgetBytes());
         }
-        if (roomBytes < RECORD_BYTES + Removals.RANGE_BYTES) {
+        if (roomBytes < RECORD_BYTES + RemovalWriter.RANGE_BYTES) {
             return journal.isFull(LogKind.DURABLE) && giveUp(running, true);
         }
         if (!workspace.throttle().isOpen(journal.nowMs())) {
@@ -150,7 +150,7 @@ public final class Compactor {
         };
     }
 
-    private boolean finish(Pass done) {
+    private boolean finish(CompactionPass done) {
         Optional<CompactionMark> mark = done.result();
         if (mark.isEmpty()) {
             return giveUp(done, done.lackedSpace());
@@ -163,7 +163,7 @@ public final class Compactor {
         return false;
     }
 
-    private boolean giveUp(Pass failed, boolean diskIsFull) {
+    private boolean giveUp(CompactionPass failed, boolean diskIsFull) {
         end(failed);
         long nowMs = journal.nowMs();
         long waitMs = Math.max(PassSchedule.MIN_WAIT_MS, BACKOFF_FACTOR * (nowMs - failed.begunMs));
@@ -177,7 +177,7 @@ public final class Compactor {
         return true;
     }
 
-    private void end(Pass ended) {
+    private void end(CompactionPass ended) {
         ended.release();
         pass = null;
     }

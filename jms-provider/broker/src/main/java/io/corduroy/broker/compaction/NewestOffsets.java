@@ -14,10 +14,10 @@ final class NewestOffsets {
     /** Multiplying by an odd number keeps different hashes different, and spreads those of one bucket again. */
     private static final long REMIX = 0x9E3779B97F4A7C15L;
 
-    private final Workspace workspace;
+    private final CompactionWorkspace workspace;
     private final int keysPerTable;
     private final @Nullable KeyTable[] tables;
-    private final Spill spill;
+    private final SpillBuckets spill;
     /** The bucket whose table must be spilled before the next {@link #add}, or −1. */
     private int full = -1;
 
@@ -30,15 +30,15 @@ final class NewestOffsets {
     private @Nullable NewestOffsets nested;
 
     /** @param messages an upper bound of the number of messages */
-    NewestOffsets(Workspace workspace, long messages) {
+    NewestOffsets(CompactionWorkspace workspace, long messages) {
         this(workspace, Math.min(workspace.keysPerBlock(), messages + 1), 2 * messages / workspace.keysPerBlock() + 1);
     }
 
-    private NewestOffsets(Workspace workspace, long keysPerTable, long buckets) {
+    private NewestOffsets(CompactionWorkspace workspace, long keysPerTable, long buckets) {
         this.workspace = workspace;
         this.keysPerTable = (int) keysPerTable;
         tables = new KeyTable[(int) Math.min(workspace.keyBuckets(), buckets)];
-        spill = new Spill(workspace, tables.length);
+        spill = new SpillBuckets(workspace, tables.length);
     }
 
     /** Whether a message can be added; spills a full table first. */
@@ -88,16 +88,16 @@ final class NewestOffsets {
      *
      * @param hasRoom whether {@code superseded} accepts a version
      */
-    Progress merge(BooleanSupplier hasRoom, LongConsumer superseded) {
+    StepResult merge(BooleanSupplier hasRoom, LongConsumer superseded) {
         if (!hasSpilled() || isLost() || bucket == tables.length) {
-            return Progress.DONE;
+            return StepResult.DONE;
         }
         if (flushed < tables.length) {
             if (!spill.isReady()) {
-                return Progress.WAITING;
+                return StepResult.WAITING;
             }
             spillTable(flushed++);
-            return Progress.MORE;
+            return StepResult.MORE;
         }
         NewestOffsets inner = nested == null ? beginBucket() : nested;
         if (block.hasRemaining()) {
@@ -106,13 +106,13 @@ final class NewestOffsets {
         if (nextBlock < spill.blocks(bucket)) {
             return readBlock();
         }
-        Progress progress = inner.merge(hasRoom, superseded);
-        if (progress != Progress.DONE || inner.isLost()) {
+        StepResult progress = inner.merge(hasRoom, superseded);
+        if (progress != StepResult.DONE || inner.isLost()) {
             return progress;
         }
         nested = null;
         spill.release(bucket++);
-        return Progress.MORE;
+        return StepResult.MORE;
     }
 
     private NewestOffsets beginBucket() {
@@ -124,27 +124,27 @@ final class NewestOffsets {
         return nested;
     }
 
-    private Progress passOn(NewestOffsets inner, BooleanSupplier hasRoom, LongConsumer superseded) {
+    private StepResult passOn(NewestOffsets inner, BooleanSupplier hasRoom, LongConsumer superseded) {
         for (int i = 0; i < workspace.perStep() && block.hasRemaining(); i++) {
             if (!hasRoom.getAsBoolean() || !inner.makeRoom()) {
-                return Progress.WAITING;
+                return StepResult.WAITING;
             }
             long older = inner.add(REMIX * block.getLong(), REMIX * block.getLong(), block.getLong());
             if (older != KeyTable.NONE) {
                 superseded.accept(older);
             }
         }
-        return Progress.MORE;
+        return StepResult.MORE;
     }
 
-    private Progress readBlock() {
+    private StepResult readBlock() {
         ByteBuffer read = spill.read(bucket, nextBlock);
         if (read == null) {
-            return Progress.WAITING;
+            return StepResult.WAITING;
         }
         block = read;
         nextBlock++;
-        return Progress.MORE;
+        return StepResult.MORE;
     }
 
     void release() {

@@ -8,10 +8,10 @@ import io.corduroy.broker.delivery.Consumer;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.journal.PartitionContext;
 import io.corduroy.broker.port.ClientIdentity;
-import io.corduroy.broker.port.Effects;
+import io.corduroy.broker.port.PartitionEffects;
 import io.corduroy.broker.port.PartitionSettings;
 import io.corduroy.broker.state.PartitionState;
-import io.corduroy.broker.state.client.Client;
+import io.corduroy.broker.state.client.ClientState;
 import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.broker.state.destination.Subscription;
 import io.corduroy.protocol.ClientInstanceId;
@@ -46,7 +46,7 @@ public final class AttachedClients {
     private final PartitionState state;
     private final Journal journal;
 
-    private final Effects shell;
+    private final PartitionEffects shell;
     private final WorkScheduler scheduler;
     private final Map<ClientInstanceId, AttachedClient> byInstance = new HashMap<>();
     private final List<AttachedClient> inOrder = new ArrayList<>();
@@ -72,7 +72,7 @@ public final class AttachedClients {
 
         void discard(AttachedClient client, Consumer stale);
 
-        void endSession(Client client, AttachedClient.SessionSide session);
+        void endSession(ClientState client, AttachedClient.SessionSide session);
 
         void onGone(ClientInstanceId client);
     }
@@ -134,8 +134,8 @@ public final class AttachedClients {
     }
 
     /** The currently attached clients. */
-    public List<Client> attached() {
-        List<Client> all = new ArrayList<>();
+    public List<ClientState> attached() {
+        List<ClientState> all = new ArrayList<>();
         state.clients().forEach(all::add);
         return all;
     }
@@ -145,7 +145,7 @@ public final class AttachedClients {
      *
      * @param earlier the clients attached at the end of the previous epoch; later ones have nothing to resume
      */
-    public void onEpochStarted(List<Client> earlier) {
+    public void onEpochStarted(List<ClientState> earlier) {
         earlier.forEach(client -> {
             if (state.clients().get(client.number()) != client) {
                 awaited.remove(client, false);
@@ -170,7 +170,7 @@ public final class AttachedClients {
      * destinations are not announced: they are deleted often and never re-created.
      */
     public void announceDeleted(int destinationId, DestinationName name) {
-        if (!name.kind().isTemporary() && name.share() == 0) {
+        if (!name.kind().isTemporary() && name.queuePartition() == 0) {
             announce(new ServerFrame.DestinationDeleted(partition, destinationId, name));
         }
     }
@@ -212,7 +212,7 @@ public final class AttachedClients {
     /** Whether a user may connect with an instance ID, and so resume whatever that instance has left here. */
     public boolean admits(ClientInstanceId instance, String user) {
         AttachedClient present = byInstance.get(instance);
-        Client durable = state.client(instance);
+        ClientState durable = state.client(instance);
         String recorded = durable == null ? "" : durable.user();
         String owner = recorded.isEmpty() && present != null ? present.info.user() : recorded;
         return !state.access().policy().enforced() || owner.isEmpty() || owner.equals(user);
@@ -249,10 +249,10 @@ public final class AttachedClients {
             detach(client);
             return;
         }
-        Client durable = client.client;
+        ClientState durable = client.client;
         // A client whose attachment was never committed has nothing in the log that could have expired.
         boolean known = (durable != null && durable.number() == command.client())
-                || (command.early() && state.promises().wasLost(command.client()));
+                || (command.early() && state.earlyRegistrations().wasLost(command.client()));
         client.link.early = command.early() && !client.instance.isInternal();
         client.consumers.forEach(consumer -> {
             Consumer older = client.stale.get(consumer.id());
@@ -270,9 +270,9 @@ public final class AttachedClients {
         client.knownIds = client.reattached ? client.knownIds : 0;
         client.attaching = true;
         client.wasDropped = !known && command.client() != 0;
-        Client promised = durable == null ? appendAttachment(client) : null;
-        if (promised != null) {
-            promised.promiseUser(client.info.user());
+        ClientState early = durable == null ? appendAttachment(client) : null;
+        if (early != null) {
+            early.registerUserEarly(client.info.user());
         }
         if (!client.info.user().equals(durable == null ? "" : durable.user())) {
             journal.appendLingering(journal.write.clientOwner(client.instance, client.info.user()));
@@ -282,7 +282,7 @@ public final class AttachedClients {
             if (client.link != link || client.detaching) {
                 return;
             }
-            client.client = promised != null ? promised : state.client(client.instance);
+            client.client = early != null ? early : state.client(client.instance);
             client.attached = true;
             client.attaching = false;
             link.send(new ServerFrame.Attached(
@@ -300,7 +300,7 @@ public final class AttachedClients {
             detachPredecessors(client);
             whenAttached.run();
         };
-        if (promised != null) {
+        if (early != null) {
             journal.anticipate(journal.appendedRecords());
             respond.run();
         } else {
@@ -308,15 +308,15 @@ public final class AttachedClients {
         }
     }
 
-    /** Returns the promised client, or null if the response has to wait for the record. */
-    private @Nullable Client appendAttachment(AttachedClient client) {
+    /** Returns the client if it was registered early, or null if the response has to wait for the record. */
+    private @Nullable ClientState appendAttachment(AttachedClient client) {
         boolean resumable = client.info.resumable();
         journal.appendLingering(journal.write.clientAttached(client.instance, resumable, client.info.clientId()));
         boolean wanted = client.link.early
                 && !client.reattached
-                && journal.mayPromise()
+                && journal.mayRegisterEarly()
                 && state.client(client.instance) == null;
-        return state.promises().onAttaching(client.instance, resumable, client.info.clientId(), wanted);
+        return state.earlyRegistrations().onAttaching(client.instance, resumable, client.info.clientId(), wanted);
     }
 
     public void onResumed(AttachedClient client, Resumed command) {
@@ -343,7 +343,7 @@ public final class AttachedClients {
 
     /** Whether a client of the previous epoch has yet to resume in this one. */
     public boolean isAwaited(AttachedClient client) {
-        Client durable = client.client;
+        ClientState durable = client.client;
         return durable != null && awaited.contains(durable);
     }
 
@@ -488,7 +488,7 @@ public final class AttachedClients {
             }
         } else if (client.attaching) {
             journal.whenApplied(() -> {
-                Client attached = state.client(client.instance);
+                ClientState attached = state.client(client.instance);
                 if (attached != null) {
                     forgetUnlessConnected(attached);
                 }
@@ -505,7 +505,7 @@ public final class AttachedClients {
         byInstance.remove(client.instance, client);
     }
 
-    private void forgetUnlessConnected(Client client) {
+    private void forgetUnlessConnected(ClientState client) {
         if (!byInstance.containsKey(client.instance())) {
             journal.append(journal.write.clientDetached(client.number()));
             markDeparting(client.instance());

@@ -9,7 +9,7 @@ import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.record.Feature;
 import io.corduroy.broker.state.PartitionState;
-import io.corduroy.broker.state.client.Client;
+import io.corduroy.broker.state.client.ClientState;
 import io.corduroy.broker.state.destination.Subscription;
 import io.corduroy.broker.state.transaction.Transaction;
 import io.corduroy.protocol.LaneRange;
@@ -80,7 +80,7 @@ public final class AwaitedClients {
     public void onEpochStarting() {
         Cohort untracked = null;
         for (long number : state.clients().sortedKeys()) {
-            Client client = Objects.requireNonNull(state.clients().get(number));
+            ClientState client = Objects.requireNonNull(state.clients().get(number));
             boolean tracked = state.dispatchHistory().isTracked(client);
             Cohort cohort = tracked || untracked == null ? cohortOf(client) : untracked;
             untracked = tracked ? untracked : cohort;
@@ -95,7 +95,7 @@ public final class AwaitedClients {
         bySubscription.forEach(this::finishIfComplete);
     }
 
-    private Cohort cohortOf(Client client) {
+    private Cohort cohortOf(ClientState client) {
         Cohort cohort = new Cohort(state.dispatchHistory().subscriptionsOf(client));
         for (long id : cohort.subscriptions) {
             waiting(Objects.requireNonNull(state.subscriptions().get(id))).cohorts++;
@@ -167,7 +167,7 @@ public final class AwaitedClients {
      */
     private List<Mark> exactMarks(Subscription subscription, boolean coversAssigned) {
         List<Mark> marks = new ArrayList<>(0);
-        for (int lane = 0; lane < LaneRange.FIRST_VOLATILE && subscription.isDurable(); lane++) {
+        for (int lane = 0; lane < LaneRange.FIRST_TRANSIENT && subscription.isDurable(); lane++) {
             LaneProgress progress = subscription.lane(lane);
             if (progress != null && progress.pendingCount() > 0) {
                 long assignedEnd = coversAssigned && subscription.watcher() instanceof SubscriptionDelivery delivery
@@ -187,12 +187,12 @@ public final class AwaitedClients {
         return !bySubscription.select(waiting -> !waiting.exactMarks.isEmpty()).isEmpty();
     }
 
-    boolean contains(Client client) {
+    boolean contains(ClientState client) {
         return byClient.get(client.number()) != null;
     }
 
     /** @param resumed whether the client has claimed everything that it holds */
-    void remove(Client client, boolean resumed) {
+    void remove(ClientState client, boolean resumed) {
         Cohort cohort = byClient.remove(client.number());
         if (cohort == null) {
             return;
@@ -254,7 +254,7 @@ public final class AwaitedClients {
     }
 
     private void unregisterIdle(AttachedClient client) {
-        Client durable = client.client;
+        ClientState durable = client.client;
         if (durable == null || !mayRecord() || contains(durable) || (client.reattached && client.resuming)) {
             return;
         }
@@ -293,12 +293,15 @@ public final class AwaitedClients {
         }
     }
 
-    /** Flags without a count are volatile, so near a planned end the log gets them. After a crash the dispatch mark covers them. */
+    /**
+     * Flags without a count are transient, so near a planned end the log gets them. After a crash the dispatch mark
+     * covers them.
+     */
     void onFlagged(Subscription subscription) {
         if (!ending || !mayRecord() || !Feature.RECORDED_FLAGS.isAt(journal.level())) {
             return;
         }
-        for (int lane = 0; lane < LaneRange.FIRST_VOLATILE && subscription.isDurable(); lane++) {
+        for (int lane = 0; lane < LaneRange.FIRST_TRANSIENT && subscription.isDurable(); lane++) {
             LaneProgress progress = subscription.lane(lane);
             if (progress != null && progress.flaggedBelow() > 0) {
                 journal.append(journal.write.redeliveryMarkRaised(subscription.id(), lane, progress.flaggedBelow()));

@@ -4,19 +4,19 @@ import io.corduroy.broker.delivery.DeliveryPort;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.journal.PartitionContext;
 import io.corduroy.broker.lane.Lane;
-import io.corduroy.broker.port.Effects;
 import io.corduroy.broker.port.LogKind;
-import io.corduroy.broker.port.Logs;
 import io.corduroy.broker.port.MessageLog;
+import io.corduroy.broker.port.PartitionEffects;
+import io.corduroy.broker.port.PartitionLogs;
 import io.corduroy.broker.port.PartitionSettings;
 import io.corduroy.broker.record.MessageRecord;
-import io.corduroy.broker.state.Origins;
+import io.corduroy.broker.state.OriginResolver;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.broker.state.destination.Subscription;
 import io.corduroy.broker.state.destination.UseClock;
 import io.corduroy.broker.state.message.LargeMessages;
-import io.corduroy.broker.timer.Expiry;
+import io.corduroy.broker.timer.ExpiryScanner;
 import io.corduroy.broker.tuning.Tuning;
 import io.corduroy.log.RecordBatch;
 import io.corduroy.log.WantedBatches;
@@ -29,27 +29,27 @@ import org.jspecify.annotations.Nullable;
 public final class PartitionDeliveryPort implements DeliveryPort {
     private final int partition;
     private final PartitionSettings config;
-    private final Logs logs;
+    private final PartitionLogs logs;
     private final PartitionState state;
     private final Journal journal;
-    private final Effects shell;
-    private final Origins origins;
+    private final PartitionEffects shell;
+    private final OriginResolver origins;
     /** The longest of the batches that were used lately; a cautious guess at first. */
     private int recentBatchBytes = 512 << 10;
     // Set after construction, because expiry and dispatch depend on each other.
-    private @Nullable Expiry expiry;
+    private @Nullable ExpiryScanner expiry;
 
-    public PartitionDeliveryPort(PartitionContext context, Logs logs) {
+    public PartitionDeliveryPort(PartitionContext context, PartitionLogs logs) {
         this.partition = context.partition();
         this.config = context.config();
         this.logs = logs;
         this.state = context.state();
         this.journal = context.journal();
         this.shell = context.shell();
-        this.origins = new Origins(state);
+        this.origins = new OriginResolver(state);
     }
 
-    public void use(Expiry newExpiry) {
+    public void use(ExpiryScanner newExpiry) {
         expiry = newExpiry;
     }
 
@@ -80,12 +80,12 @@ public final class PartitionDeliveryPort implements DeliveryPort {
 
     @Override
     public void pass(int lane, long batchPosition) {
-        logs.of(Logs.nameOf(lane)).pass(batchPosition);
+        logs.of(PartitionLogs.nameOf(lane)).pass(batchPosition);
     }
 
     @Override
     public @Nullable RecordBatch cached(int lane, long batchPosition) {
-        RecordBatch batch = MessageLog.cached(logs.of(Logs.nameOf(lane)), batchPosition);
+        RecordBatch batch = MessageLog.cached(logs.of(PartitionLogs.nameOf(lane)), batchPosition);
         if (batch != null) {
             recentBatchBytes = Math.max(batch.lengthBytes(), recentBatchBytes - recentBatchBytes / 8);
         }
@@ -94,25 +94,25 @@ public final class PartitionDeliveryPort implements DeliveryPort {
 
     @Override
     public int maxBatchesAhead(int lane) {
-        long fitting = logs.of(Logs.nameOf(lane)).config().readCacheBytes() / 2 / recentBatchBytes;
+        long fitting = logs.of(PartitionLogs.nameOf(lane)).config().readCacheBytes() / 2 / recentBatchBytes;
         return (int) Math.max(1, Math.min(Integer.MAX_VALUE, fitting));
     }
 
     @Override
     public boolean isCached(int lane, long batchPosition) {
-        return logs.of(Logs.nameOf(lane)).isCached(batchPosition);
+        return logs.of(PartitionLogs.nameOf(lane)).isCached(batchPosition);
     }
 
     @Override
     public void requestRead(int lane, long batchPosition, boolean onwards) {
-        LogKind name = Logs.nameOf(lane);
+        LogKind name = PartitionLogs.nameOf(lane);
         shell.submitRead(
                 name, MessageLog.read(logs.of(name), batchPosition, onwards ? config.readAheadBytes() : 0, shell));
     }
 
     @Override
     public void requestRead(int lane, WantedBatches batches) {
-        LogKind name = Logs.nameOf(lane);
+        LogKind name = PartitionLogs.nameOf(lane);
         shell.submitRead(name, logs.of(name).read(batches));
     }
 
@@ -128,7 +128,7 @@ public final class PartitionDeliveryPort implements DeliveryPort {
 
     @Override
     public LargeMessages largeMessages(int lane) {
-        return state.largeMessages(Logs.nameOf(lane) == LogKind.TRANSIENT);
+        return state.largeMessages(PartitionLogs.nameOf(lane) == LogKind.TRANSIENT);
     }
 
     @Override
@@ -151,16 +151,16 @@ public final class PartitionDeliveryPort implements DeliveryPort {
     public void discard(Subscription subscription, int lane, long sequence) {
         LaneRange one = new LaneRange(lane, sequence, sequence);
         if (subscription.isDurable(lane)) {
-            state.volatileChanges().take(subscription, one);
+            state.transientChanges().take(subscription, one);
             journal.append(journal.write.acknowledged(subscription.id(), 0, List.of(one)));
         } else {
-            state.volatileChanges().acknowledge(subscription, one);
+            state.transientChanges().acknowledge(subscription, one);
         }
     }
 
     @Override
     public void expire(Subscription subscription, int lane, long sequence) {
-        Expiry used = expiry;
+        ExpiryScanner used = expiry;
         if (used == null) {
             throw new IllegalStateException("dispatch before the partition is complete");
         }

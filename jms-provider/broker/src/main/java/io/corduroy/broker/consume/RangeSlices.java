@@ -46,7 +46,7 @@ final class RangeSlices {
     /** Passes on the normalized form of a client's ranges. There is at least one slice, which may be empty. */
     static void ofRequest(WorkQueue work, List<LaneRange> ranges, Seek seek, Consumer<List<LaneRange>> action) {
         if (ranges.size() <= work.sliceSize()) {
-            of(work, Ranges.normalized(ranges).iterator(), seek, action);
+            of(work, LaneRanges.normalized(ranges).iterator(), seek, action);
             return;
         }
         LaneRangeSet union = new LaneRangeSet();
@@ -64,7 +64,7 @@ final class RangeSlices {
         int[] next = {0};
         work.repeat(() -> {
             int count = Math.min(ranges.size() - next[0], work.allowance());
-            action.accept(Ranges.normalized(ranges.subList(next[0], next[0] + count)));
+            action.accept(LaneRanges.normalized(ranges.subList(next[0], next[0] + count)));
             work.spend(count);
             next[0] += count;
             return next[0] == ranges.size();

@@ -26,9 +26,9 @@ final class SubscriptionStart {
             throw new InvalidArgumentException("a start position requires a durable subscription without noLocal");
         }
         StreamStart start = StreamStart.parse(options.start().get());
-        int share = stream.name().share();
+        int queuePartition = stream.name().queuePartition();
         if (start.isTime()) {
-            return OptionalLong.of(options.startOffset(share));
+            return OptionalLong.of(options.startOffset(queuePartition));
         }
         if (!start.isOffset()) {
             return start.value() == Streams.EARLIEST ? OptionalLong.of(0) : OptionalLong.empty();
@@ -42,7 +42,7 @@ final class SubscriptionStart {
         }
         if (!exists && (start.value() < stream.startOffset() || start.value() > stream.endOffset())) {
             throw new InvalidArgumentException(StreamStart.outOfRange(
-                    stream.name().name(), share, start.value(), stream.startOffset(), stream.endOffset()));
+                    stream.name().name(), queuePartition, start.value(), stream.startOffset(), stream.endOffset()));
         }
         return OptionalLong.of(start.value());
     }

@@ -3,7 +3,7 @@ package io.corduroy.broker.delivery;
 import io.corduroy.broker.record.MessageRecord;
 import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.broker.state.selector.SelectorProgress;
-import io.corduroy.broker.waiting.Waiter;
+import io.corduroy.broker.waiting.WaitingConsumer;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.LaneRangeSet;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer.Mode;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * A consumer of a subscription, with its credit and unsettled deliveries. A closed consumer may still hold messages
  * that its session has seen and not acknowledged.
  */
-public final class Consumer implements Holder {
+public final class Consumer implements MessageHolder {
     private static final int MAX_DRAINS = 8;
 
     private final ConsumerLink link;
@@ -30,7 +30,7 @@ public final class Consumer implements Holder {
     private final RedeliveryPolicy redelivery;
     /** Null until the waiting lists know it. */
     @Nullable
-    Waiter waiter;
+    WaitingConsumer waiter;
 
     /** Per lane, how far it has passed messages without a group that are reserved for others. */
     private long[] scannedTo = {};
@@ -448,7 +448,7 @@ public final class Consumer implements Holder {
      * @param to the holder until the message is settled
      * @return whether this consumer held it
      */
-    public boolean letGo(int lane, long sequence, Holder to) {
+    public boolean letGo(int lane, long sequence, MessageHolder to) {
         return delivery != null && delivery.release(this, lane, sequence, to);
     }
 

@@ -17,27 +17,27 @@ import java.util.List;
  * rolled it back, which may have gone on since.
  */
 final class ConsumerOrder {
-    /** Dispatched to it and not settled; maintained by {@link Holdings}. */
+    /** Dispatched to it and not settled; maintained by {@link InFlightTracker}. */
     final LaneRangeSet held = new LaneRangeSet();
     /** Rolled back, and for no other consumer, because its client has copies. */
     final LaneRangeSet kept = new LaneRangeSet();
 
     /** Reserved because it returned them unseen, or to the previous leader. Settling a later message, which it got before them, does not end that. */
-    private final Reservations returned;
+    private final ReservationSet returned;
 
     /** Reserved because they were perhaps lost with a link or a leader. */
-    private final Reservations reserved;
+    private final ReservationSet reserved;
     /** Emptied up to each message that it is sent, because dispatch has then offered it the earlier ones. */
-    private final Reservations lapsed;
+    private final ReservationSet lapsed;
     /** The end of what it has acknowledged or rolled back. */
     private final LaneEnds seen = new LaneEnds();
     /** The end of its rejected claims and declined messages, and of what it has passed in a topic's other log. */
     private final LaneEnds passed = new LaneEnds();
 
     ConsumerOrder(ReservationIndex index) {
-        returned = new Reservations(index);
-        reserved = new Reservations(index);
-        lapsed = new Reservations(index);
+        returned = new ReservationSet(index);
+        reserved = new ReservationSet(index);
+        lapsed = new ReservationSet(index);
     }
 
     boolean isLate(int lane, long sequence) {
@@ -127,7 +127,7 @@ final class ConsumerOrder {
     /** Returns an action that restores its present reservations of these messages. */
     Runnable saveReservations(List<LaneRange> ranges) {
         List<Runnable> restorers = new ArrayList<>();
-        for (Reservations set : List.of(returned, reserved, lapsed)) {
+        for (ReservationSet set : List.of(returned, reserved, lapsed)) {
             List<LaneRange> saved = new ArrayList<>();
             ranges.forEach(range -> saved.addAll(set.within(range)));
             restorers.add(() -> set.addAll(saved));
@@ -136,7 +136,7 @@ final class ConsumerOrder {
     }
 
     void clearReservations() {
-        List.of(returned, reserved, lapsed).forEach(Reservations::clear);
+        List.of(returned, reserved, lapsed).forEach(ReservationSet::clear);
     }
 
     /** A message leaves its redelivery delay, during which no consumer can have had it. */

@@ -1,11 +1,11 @@
 package io.corduroy.broker.delivery;
 
-import io.corduroy.broker.state.destination.Subscription;
+import io.corduroy.broker.collection.MessageKey;
 import io.corduroy.protocol.LaneRange;
 import java.util.List;
 
 /**
- * Which of one consumer's messages its application has seen, should its client crash. {@link Suspects} decides by it.
+ * Which of one consumer's messages its application has seen, should its client crash. {@link PoisonMessageDetector} decides by it.
  */
 final class CrashEvidence {
     private static final long NONE = -1;
@@ -34,14 +34,14 @@ final class CrashEvidence {
             irregular.raise(lane, sequence + 1);
         }
         if (consumer.heldCount() == 0) {
-            firstRedelivery = deliveryCount > 1 ? Subscription.key(lane, sequence) : NONE;
+            firstRedelivery = deliveryCount > 1 ? MessageKey.of(lane, sequence) : NONE;
         }
     }
 
     void onProcessing(List<LaneRange> ranges) {
         if (!ranges.isEmpty()) {
             LaneRange last = ranges.get(ranges.size() - 1);
-            processing = Subscription.key(last.lane(), last.lastSequence());
+            processing = MessageKey.of(last.lane(), last.lastSequence());
         }
     }
 
@@ -51,7 +51,7 @@ final class CrashEvidence {
 
     /** Whether the application has seen a held message: it was reported, or a later one was settled. */
     boolean wasSeen(int lane, long sequence) {
-        return processing == Subscription.key(lane, sequence)
+        return processing == MessageKey.of(lane, sequence)
                 || (sequence >= irregular.of(lane) && consumer.order.hasSettledAfter(lane, sequence));
     }
 }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class DelayWaits {
     private final int maxClosedSessions;
-    private final Consumers consumers;
+    private final ConsumerList consumers;
     /** By {@link SessionName#fingerprint}. */
     private final Map<Long, Wait> waits = new LinkedHashMap<>();
     /** The messages of all waits. */
@@ -39,7 +39,7 @@ final class DelayWaits {
         }
     }
 
-    DelayWaits(Consumers consumers, int maxClosedSessions) {
+    DelayWaits(ConsumerList consumers, int maxClosedSessions) {
         this.maxClosedSessions = maxClosedSessions;
         this.consumers = consumers;
     }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Highest priority first, in order within a lane (Jakarta Messaging 3.1, 4.1.4 and 6.2.13). */
 final class DeliveryOrder implements BrowseOrder {
-    private static final int[] FIRST_LANES = {LaneRange.FIRST_PERSISTENT_FOR_NOBODY, 0, LaneRange.FIRST_VOLATILE};
+    private static final int[] FIRST_LANES = {LaneRange.FIRST_PERSISTENT_FOR_NOBODY, 0, LaneRange.FIRST_TRANSIENT};
 
     private final Destination destination;
     private final @Nullable Subscription subscription;

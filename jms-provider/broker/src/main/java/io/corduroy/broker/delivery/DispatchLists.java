@@ -3,7 +3,7 @@ package io.corduroy.broker.delivery;
 import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.waiting.GroupHolder;
 import io.corduroy.broker.waiting.ListOwner;
-import io.corduroy.broker.waiting.Waiter;
+import io.corduroy.broker.waiting.WaitingConsumer;
 import io.corduroy.broker.waiting.WaitingLists;
 import io.corduroy.selector.Selector;
 import java.util.Objects;
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 final class DispatchLists implements ListOwner {
     private final Dispatcher dispatcher;
     private final SubscriptionDelivery delivery;
-    private final Holdings holdings;
+    private final InFlightTracker holdings;
 
     /** Null until a consumer has a selector, or has to pass a message of a group. */
     private @Nullable WaitingLists lists;
@@ -24,13 +24,13 @@ final class DispatchLists implements ListOwner {
     /** The alarm for unused lists. */
     private long dueMs = Long.MAX_VALUE;
 
-    DispatchLists(Dispatcher dispatcher, SubscriptionDelivery delivery, Holdings holdings) {
+    DispatchLists(Dispatcher dispatcher, SubscriptionDelivery delivery, InFlightTracker holdings) {
         this.dispatcher = dispatcher;
         this.delivery = delivery;
         this.holdings = holdings;
     }
 
-    private final class ConsumerWaiter extends Waiter {
+    private final class ConsumerWaiter extends WaitingConsumer {
         private final Consumer consumer;
 
         ConsumerWaiter(Consumer consumer) {
@@ -66,14 +66,14 @@ final class DispatchLists implements ListOwner {
     }
 
     /** @param holder null rules no consumer out */
-    private record HeldBy(@Nullable Holder holder) implements GroupHolder {
+    private record HeldBy(@Nullable MessageHolder holder) implements GroupHolder {
         @Override
-        public boolean mayBeFollowedBy(Waiter waiter) {
+        public boolean mayBeFollowedBy(WaitingConsumer waiter) {
             return holder == null || holder.isFollowedBy(((ConsumerWaiter) waiter).consumer);
         }
     }
 
-    Waiter waiterOf(Consumer consumer) {
+    WaitingConsumer waiterOf(Consumer consumer) {
         consumer.waiter = consumer.waiter == null ? new ConsumerWaiter(consumer) : consumer.waiter;
         return consumer.waiter;
     }
@@ -199,7 +199,7 @@ final class DispatchLists implements ListOwner {
     }
 
     @Override
-    public @Nullable Waiter takerOf(long group, boolean overridden) {
+    public @Nullable WaitingConsumer takerOf(long group, boolean overridden) {
         Consumer taker = holdings.takerOf(group, overridden);
         return taker == null ? null : waiterOf(taker);
     }

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class DispatchStep {
     /** The lanes of the lowest priority; shifted by a priority, those of that one. */
     private static final int LANES_OF_A_PRIORITY =
-            1 | 1 << LaneRange.FIRST_VOLATILE | 1 << LaneRange.FIRST_PERSISTENT_FOR_NOBODY;
+            1 | 1 << LaneRange.FIRST_TRANSIENT | 1 << LaneRange.FIRST_PERSISTENT_FOR_NOBODY;
     /** The number of selector evaluations on a loaded message that cost about one step. */
     private static final int SELECTORS_PER_STEP = 4;
     /** Looking for a reservation at this many consumers costs about one selector evaluation. */
@@ -34,7 +34,7 @@ final class DispatchStep {
     interface Owner extends Dispatcher.ReadWaiter {
         Subscription subscription();
 
-        Consumers consumers();
+        ConsumerList consumers();
 
         boolean awaitsClients();
 
@@ -68,7 +68,7 @@ final class DispatchStep {
     private final Dispatcher dispatcher;
     private final Owner delivery;
     private final Subscription subscription;
-    private final Holdings holdings;
+    private final InFlightTracker holdings;
     private final DispatchTimers timers;
 
     private final MessageRecord message;
@@ -79,7 +79,7 @@ final class DispatchStep {
 
     /** Null until one is told of a message; most subscriptions have none. */
     @Nullable
-    Watchers watchers;
+    ConsumerNotifier watchers;
     /** Null until a consumer skips a reserved message, and whenever the runs are outdated. */
     private @Nullable ReservedRuns reservedRuns;
 
@@ -99,7 +99,12 @@ final class DispatchStep {
 
     private @Nullable ReadAhead transientAhead;
 
-    DispatchStep(Dispatcher dispatcher, Owner delivery, Holdings holdings, DispatchTimers timers, DispatchLists lists) {
+    DispatchStep(
+            Dispatcher dispatcher,
+            Owner delivery,
+            InFlightTracker holdings,
+            DispatchTimers timers,
+            DispatchLists lists) {
         this.dispatcher = dispatcher;
         this.message = dispatcher.message;
         this.view = dispatcher.view;
@@ -190,7 +195,7 @@ final class DispatchStep {
             if ((availableLanes & LANES_OF_A_PRIORITY << priority) == 0) {
                 continue;
             }
-            Step step = nonPersistentFirst ? stepInLane(consumer, LaneRange.FIRST_VOLATILE + priority) : Step.NOTHING;
+            Step step = nonPersistentFirst ? stepInLane(consumer, LaneRange.FIRST_TRANSIENT + priority) : Step.NOTHING;
             // A topic's messages from before its first durable subscription precede those from after it.
             if (step == Step.NOTHING) {
                 step = stepInLane(consumer, LaneRange.FIRST_PERSISTENT_FOR_NOBODY + priority);
@@ -199,7 +204,7 @@ final class DispatchStep {
                 step = stepInLane(consumer, priority);
             }
             if (step == Step.NOTHING && !nonPersistentFirst) {
-                step = stepInLane(consumer, LaneRange.FIRST_VOLATILE + priority);
+                step = stepInLane(consumer, LaneRange.FIRST_TRANSIENT + priority);
             }
             if (step != Step.NOTHING) {
                 return step;
@@ -256,7 +261,7 @@ final class DispatchStep {
             return instead;
         }
         Origin origin = dispatcher.port.origin(subscription.destination(), progress.lane(), sequence, message);
-        long group = Groups.of(message.groupId());
+        long group = MessageGroupTable.of(message.groupId());
         if (waiting != null) {
             view.of(message, dispatcher.port.logId()).movedFrom(origin);
             if (!waiting.isCandidate(lists.waiterOf(consumer), group)) {
@@ -275,7 +280,7 @@ final class DispatchStep {
             return Step.HELD_UP;
         }
         if (consumer.onlyWatches()) {
-            watchers = watchers == null ? new Watchers() : watchers;
+            watchers = watchers == null ? new ConsumerNotifier() : watchers;
             watchers.onTold(consumer, dispatcher.port.nowMs());
             consumer.announce(dispatcher.port.partition());
             return Step.ANNOUNCED;
@@ -296,7 +301,7 @@ final class DispatchStep {
         if (waiting != null) {
             waiting.pass(lists.waiterOf(consumer), lane, progress, group, view, rejected);
             otherSelectors += waiting.takeEvaluations();
-        } else if (group != Groups.NONE) {
+        } else if (group != MessageGroupTable.NONE) {
             lists.attach(consumer);
         }
         return Step.LOOKED;
@@ -400,14 +405,14 @@ final class DispatchStep {
     /** Null if groups, reservations and limits let the consumer take the message, otherwise how the step ends. */
     private @Nullable Step admit(
             Consumer consumer, LaneProgress progress, int lane, long sequence, long group, Origin origin) {
-        if (group != Groups.NONE && (delivery.isWithholding() || mayOvertakeLost(lane))) {
+        if (group != MessageGroupTable.NONE && (delivery.isWithholding() || mayOvertakeLost(lane))) {
             return Step.NOTHING; // clients of the previous epoch may hold messages of this group
         }
-        if (group != Groups.NONE && !consumer.isRegistered()) {
+        if (group != MessageGroupTable.NONE && !consumer.isRegistered()) {
             dispatcher.port.hurry();
             return Step.BLOCKED;
         }
-        if (group != Groups.NONE && !holdings.knowsGroups()) {
+        if (group != MessageGroupTable.NONE && !holdings.knowsGroups()) {
             delivery.onReadStarted();
             return Step.BLOCKED;
         }
@@ -416,19 +421,22 @@ final class DispatchStep {
         Consumer reserver = keeper == consumer ? null : keeper;
         // A group that has a consumer stays with it, whatever is reserved.
         if (keeper == null && timers.isLateFor(consumer, lane, sequence) && holdings.isFree(group)) {
-            if (group == Groups.NONE && reservedRuns != null && reservedRuns.contains(lane, sequence)) {
+            if (group == MessageGroupTable.NONE && reservedRuns != null && reservedRuns.contains(lane, sequence)) {
                 if (!passesRuns(consumer) || !reservedRuns.pass(consumer, lane, sequence)) {
                     consumer.skipped(lane, sequence);
                 }
                 return pass(consumer, progress, lane, group, false);
             }
             otherSelectors += delivery.consumers().all().size() / RESERVATIONS_PER_SELECTOR;
-            reserver = timers.reservedFor(consumer, lane, sequence, group != Groups.NONE, other -> {
+            reserver = timers.reservedFor(consumer, lane, sequence, group != MessageGroupTable.NONE, other -> {
                 Verdict verdict = test(other.selector(), consumer, lane, sequence, origin);
                 reserverUndecided = verdict == Verdict.UNDECIDED;
                 return verdict != Verdict.NO_MATCH;
             });
-            if (reserver != null && !reserverUndecided && group == Groups.NONE && !delivery.awaitsClients()) {
+            if (reserver != null
+                    && !reserverUndecided
+                    && group == MessageGroupTable.NONE
+                    && !delivery.awaitsClients()) {
                 reservedRuns = reservedRuns == null ? new ReservedRuns() : reservedRuns;
                 reservedRuns.find(delivery.consumers().all(), reserver, progress, lane, sequence);
             }
@@ -436,11 +444,11 @@ final class DispatchStep {
         if (reserverUndecided) {
             return Step.LOOKED;
         }
-        if (reserver != null && group != Groups.NONE) {
+        if (reserver != null && group != MessageGroupTable.NONE) {
             holdings.reserveGroup(
                     group, reserver); // skipping only this message would let the rest of its group pass it
         }
-        if (group == Groups.NONE && reserver != null) {
+        if (group == MessageGroupTable.NONE && reserver != null) {
             consumer.skipped(lane, sequence);
             return pass(consumer, progress, lane, group, false);
         }
@@ -465,7 +473,7 @@ final class DispatchStep {
     }
 
     private static boolean isNonPersistent(int lane) {
-        return lane >= LaneRange.FIRST_VOLATILE && lane < LaneRange.FIRST_PERSISTENT_FOR_NOBODY;
+        return lane >= LaneRange.FIRST_TRANSIENT && lane < LaneRange.FIRST_PERSISTENT_FOR_NOBODY;
     }
 
     private void deliver(Consumer consumer, LaneProgress progress, int lane, long sequence, long group, Origin origin) {
@@ -479,16 +487,16 @@ final class DispatchStep {
         progress.take(sequence);
         marks.onDispatched(progress, lane, sequence);
         int deliveryCount = subscription.nextDeliveryCount(lane, sequence);
-        LaneProgress earlier = lane < LaneRange.FIRST_VOLATILE
+        LaneProgress earlier = lane < LaneRange.FIRST_TRANSIENT
                 ? subscription.lane(LaneRange.FIRST_PERSISTENT_FOR_NOBODY + lane)
                 : null;
         if (earlier != null) {
             consumer.order.onPassed(
                     LaneRange.FIRST_PERSISTENT_FOR_NOBODY + lane, earlier.lane().nextSequence());
         }
-        consumer.evidence.onDelivering(lane, sequence, deliveryCount, group != Groups.NONE);
+        consumer.evidence.onDelivering(lane, sequence, deliveryCount, group != MessageGroupTable.NONE);
         delivery.onDispatched(consumer, lane, sequence);
-        holdings.onDispatched(consumer, lane, sequence, group, Groups.isClosedBy(message));
+        holdings.onDispatched(consumer, lane, sequence, group, MessageGroupTable.isClosedBy(message));
         if (consumer.hasFormer(lane, sequence)) {
             return; // the session still has the message, so it is not sent again
         }
@@ -525,7 +533,7 @@ final class DispatchStep {
             Origin origin,
             Destination destination,
             MessageRecord message) {
-        int sentLane = message.priority() + (message.persistent() ? 0 : LaneRange.FIRST_VOLATILE);
+        int sentLane = message.priority() + (message.persistent() ? 0 : LaneRange.FIRST_TRANSIENT);
         return new ServerFrame.Deliver(
                 partition,
                 consumer.id(),
@@ -538,7 +546,7 @@ final class DispatchStep {
                 expirationMs,
                 deliveryTimeMs,
                 bodyBytes,
-                message.pieces(),
+                message.chunks(),
                 origin,
                 message.message(),
                 sentLane == lane % LaneRange.FIRST_PERSISTENT_FOR_NOBODY ? ServerFrame.Deliver.SAME_LANE : sentLane,

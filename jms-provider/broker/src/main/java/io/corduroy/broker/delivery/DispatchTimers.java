@@ -17,12 +17,12 @@ final class DispatchTimers {
     private final Dispatcher dispatcher;
     private final SubscriptionDelivery delivery;
     private final Subscription subscription;
-    private final Consumers consumers;
-    private final Holdings holdings;
-    private final Suspects suspects;
+    private final ConsumerList consumers;
+    private final InFlightTracker holdings;
+    private final PoisonMessageDetector suspects;
 
     /** When the next alarm is due. */
-    private long alarmMs = Recalls.NEVER;
+    private long alarmMs = PrefetchRecaller.NEVER;
 
     private long nextRecallMs = Long.MIN_VALUE;
 
@@ -31,7 +31,11 @@ final class DispatchTimers {
     /** Whether a consumer waits for a message to be settled. */
     private boolean waitsForSettlement;
 
-    DispatchTimers(Dispatcher dispatcher, SubscriptionDelivery delivery, Holdings holdings, Suspects suspects) {
+    DispatchTimers(
+            Dispatcher dispatcher,
+            SubscriptionDelivery delivery,
+            InFlightTracker holdings,
+            PoisonMessageDetector suspects) {
         this.dispatcher = dispatcher;
         this.delivery = delivery;
         this.subscription = delivery.subscription();
@@ -59,7 +63,7 @@ final class DispatchTimers {
         return other;
     }
 
-    /** The consumer that {@linkplain Consumers#keep keeps} a message; null if there is none. */
+    /** The consumer that {@linkplain ConsumerList#keep keeps} a message; null if there is none. */
     @Nullable
     Consumer keeperOf(int lane, long sequence) {
         if (!consumers.mayKeep() || subscription.nextDeliveryCount(lane, sequence) == 1) {
@@ -120,16 +124,16 @@ final class DispatchTimers {
         nextRecallMs = consumers.all().size() > dispatcher.port.tuning().get(Threshold.FEW_CONSUMERS)
                 ? nowMs + RECALL_INTERVAL_MS
                 : Long.MIN_VALUE;
-        alarmAt(Recalls.considerPriority(consumers.all(), subscription, partition, nowMs));
+        alarmAt(PrefetchRecaller.considerPriority(consumers.all(), subscription, partition, nowMs));
         if (competing) {
-            alarmAt(Recalls.considerStalled(consumers.all(), partition, nowMs));
+            alarmAt(PrefetchRecaller.considerStalled(consumers.all(), partition, nowMs));
         }
         if (competing && !holdings.areGroupsUsed()) {
-            alarmAt(Recalls.consider(consumers.all(), subscription, partition, nowMs));
+            alarmAt(PrefetchRecaller.consider(consumers.all(), subscription, partition, nowMs));
         }
     }
 
-    void awaitWatchers(Watchers watchers) {
+    void awaitWatchers(ConsumerNotifier watchers) {
         long nowMs = dispatcher.port.nowMs();
         long dueMs = watchers.endRound(nowMs);
         if (dueMs <= nowMs) {
@@ -141,7 +145,7 @@ final class DispatchTimers {
 
     void onAlarm(long dueMs) {
         if (dueMs == alarmMs) {
-            alarmMs = Recalls.NEVER;
+            alarmMs = PrefetchRecaller.NEVER;
             delivery.schedule();
         }
     }

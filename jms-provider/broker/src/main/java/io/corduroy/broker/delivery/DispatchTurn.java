@@ -13,14 +13,14 @@ final class DispatchTurn {
     private final Dispatcher dispatcher;
     private final SubscriptionDelivery delivery;
     private final Subscription subscription;
-    private final Consumers consumers;
-    private final Holdings holdings;
+    private final ConsumerList consumers;
+    private final InFlightTracker holdings;
     private final DispatchTimers timers;
     private final DispatchLists lists;
     private final DispatchStep steps;
 
     /** Null unless the last turn had an exclusive consumer. */
-    private @Nullable Exclusivity exclusivity;
+    private @Nullable ExclusiveConsumerElection exclusivity;
 
     private boolean exclusiveBySetting;
     private boolean queued;
@@ -35,7 +35,7 @@ final class DispatchTurn {
     DispatchTurn(
             Dispatcher dispatcher,
             SubscriptionDelivery delivery,
-            Holdings holdings,
+            InFlightTracker holdings,
             DispatchTimers timers,
             DispatchLists lists,
             DispatchStep steps) {
@@ -140,7 +140,7 @@ final class DispatchTurn {
             if (first == null) {
                 setExclusivity(null);
             } else if (exclusivity == null) {
-                setExclusivity(new Exclusivity(consumers, first, dispatcher::countVisit));
+                setExclusivity(new ExclusiveConsumerElection(consumers, first, dispatcher::countVisit));
             }
             if (first != null && exclusivity != null) {
                 exclusivity.review(first);
@@ -151,7 +151,7 @@ final class DispatchTurn {
         }
     }
 
-    private void setExclusivity(@Nullable Exclusivity value) {
+    private void setExclusivity(@Nullable ExclusiveConsumerElection value) {
         exclusivity = value;
         holdings.reportTo(value);
     }

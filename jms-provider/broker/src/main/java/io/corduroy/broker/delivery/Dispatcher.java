@@ -115,13 +115,13 @@ public final class Dispatcher {
 
     /** The body length of a large message; 0 for other messages. */
     long bodyBytes(int lane, MessageRecord message) {
-        if (message.pieces() == 0) {
+        if (message.chunks() == 0) {
             return 0;
         }
         LargeMessage large = port.largeMessages(lane).of(message.producer(), message.sequence());
         if (large == null) {
             throw new IllegalStateException("send " + message.sequence() + " of producer " + message.producer()
-                    + " is needed and its " + message.pieces() + " chunks are not");
+                    + " is needed and its " + message.chunks() + " chunks are not");
         }
         return large.bodyBytes();
     }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * Which consumer each recently used message group of a partition sticks to.
  *
  * <p>Two generations bound the table: when the current one is full, groups that were not used during it are dropped. Order does
- * not depend on this table, because {@link Groups} keeps a group in place while any of its messages is in flight.
+ * not depend on this table, because {@link MessageGroupTable} keeps a group in place while any of its messages is in flight.
  */
 final class GroupOwners {
     /** A consumer across reconnections; empty once it is closed. */
@@ -26,7 +26,7 @@ final class GroupOwners {
     private NumberMap<Owner> current = new NumberMap<>();
     private NumberMap<Owner> previous = new NumberMap<>();
     /** The subscriptions that have filed a waiting list by an entry. */
-    private final Set<Holdings.Listener> filing = new LinkedHashSet<>();
+    private final Set<InFlightTracker.Listener> filing = new LinkedHashSet<>();
 
     /** @param memoryBytes the partition's heap budget */
     GroupOwners(long memoryBytes, Tuning tuning) {
@@ -51,9 +51,9 @@ final class GroupOwners {
         if (current.size() >= generationSize) {
             previous = current;
             current = new NumberMap<>();
-            List<Holdings.Listener> affected = List.copyOf(filing);
+            List<InFlightTracker.Listener> affected = List.copyOf(filing);
             filing.clear();
-            affected.forEach(Holdings.Listener::onOwnersDropped);
+            affected.forEach(InFlightTracker.Listener::onOwnersDropped);
         }
     }
 
@@ -63,11 +63,11 @@ final class GroupOwners {
         return previous.remove(key) != null || wasCurrent;
     }
 
-    void onFiled(Holdings.Listener subscription) {
+    void onFiled(InFlightTracker.Listener subscription) {
         filing.add(subscription);
     }
 
-    void onDeleted(Holdings.Listener subscription) {
+    void onDeleted(InFlightTracker.Listener subscription) {
         filing.remove(subscription);
     }
 }

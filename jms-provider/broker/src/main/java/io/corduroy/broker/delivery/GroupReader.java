@@ -1,5 +1,6 @@
 package io.corduroy.broker.delivery;
 
+import io.corduroy.broker.collection.MessageKey;
 import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.record.MessageRecord;
 import io.corduroy.broker.state.destination.Subscription;
@@ -39,11 +40,11 @@ final class GroupReader implements Dispatcher.ReadWaiter {
     boolean findAll() {
         while (dispatched.unknownGroups() > 0) {
             if (next == keys.length) {
-                keys = dispatched.keysOf(Groups.UNKNOWN);
+                keys = dispatched.keysOf(MessageGroupTable.UNKNOWN);
                 next = 0;
             }
             long key = keys[next];
-            boolean unknown = dispatched.holder(key) != null && dispatched.group(key) == Groups.UNKNOWN;
+            boolean unknown = dispatched.holder(key) != null && dispatched.group(key) == MessageGroupTable.UNKNOWN;
             if (unknown && !find(key)) {
                 return false;
             }
@@ -57,8 +58,8 @@ final class GroupReader implements Dispatcher.ReadWaiter {
     }
 
     private boolean find(long key) {
-        int lane = Subscription.laneOf(key);
-        long sequence = Subscription.sequenceOf(key);
+        int lane = MessageKey.laneOf(key);
+        long sequence = MessageKey.sequenceOf(key);
         LaneProgress progress = subscription.lane(lane);
         if (progress == null || !progress.isPending(sequence)) {
             throw new IllegalStateException(
@@ -72,7 +73,7 @@ final class GroupReader implements Dispatcher.ReadWaiter {
         }
         MessageRecord message = new MessageRecord();
         message.read(batch.record(progress.lane().recordIndexOf(sequence)), batch.baseTimestampMs());
-        learner.onGroup(key, Groups.of(message.groupId()), Groups.isClosedBy(message));
+        learner.onGroup(key, MessageGroupTable.of(message.groupId()), MessageGroupTable.isClosedBy(message));
         return true;
     }
 

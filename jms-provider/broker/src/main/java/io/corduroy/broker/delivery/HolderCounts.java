@@ -10,15 +10,15 @@ final class HolderCounts {
     private boolean blocksConsumer;
 
     private static final class Share {
-        final Holder holder;
+        final MessageHolder holder;
         int count;
 
-        Share(Holder holder) {
+        Share(MessageHolder holder) {
             this.holder = holder;
         }
     }
 
-    void add(Holder holder) {
+    void add(MessageHolder holder) {
         Share share = of(holder);
         if (share == null) {
             share = new Share(holder);
@@ -32,7 +32,7 @@ final class HolderCounts {
      *
      * @return whether a blocked consumer may now proceed
      */
-    boolean remove(Holder holder) {
+    boolean remove(MessageHolder holder) {
         Share share = of(holder);
         if (share == null) {
             throw new IllegalStateException(holder + " holds nothing here");
@@ -46,7 +46,7 @@ final class HolderCounts {
         return was;
     }
 
-    private @Nullable Share of(Holder holder) {
+    private @Nullable Share of(MessageHolder holder) {
         for (int i = 0; i < shares.size(); i++) {
             if (shares.get(i).holder.equals(holder)) {
                 return shares.get(i);
@@ -59,11 +59,11 @@ final class HolderCounts {
         return shares.isEmpty();
     }
 
-    Holder first() {
+    MessageHolder first() {
         return shares.get(0).holder;
     }
 
-    boolean includes(Holder holder) {
+    boolean includes(MessageHolder holder) {
         return of(holder) != null;
     }
 

@@ -4,7 +4,7 @@ import io.corduroy.broker.collection.LongKeyTable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Maps a subscription's in-flight messages, by {@link io.corduroy.broker.state.destination.Subscription#key}, to their holder and
+ * Maps a subscription's in-flight messages, by {@link io.corduroy.broker.state.destination.MessageKey#of}, to their holder and
  * group, which are stored in {@code objects} and {@code longs}.
  */
 final class InFlightTable extends LongKeyTable {
@@ -15,7 +15,7 @@ final class InFlightTable extends LongKeyTable {
 
     /** Visits one message. */
     interface Visitor {
-        void visit(long key, Holder holder, long group);
+        void visit(long key, MessageHolder holder, long group);
     }
 
     InFlightTable() {
@@ -24,25 +24,25 @@ final class InFlightTable extends LongKeyTable {
 
     /** The holder, or null if the message is not in flight. */
     @Nullable
-    Holder holder(long key) {
-        return size == 0 ? null : (Holder) objects[slotOf(key)];
+    MessageHolder holder(long key) {
+        return size == 0 ? null : (MessageHolder) objects[slotOf(key)];
     }
 
-    /** The group, or {@link Groups#NONE} if the message is not in flight. */
+    /** The group, or {@link MessageGroupTable#NONE} if the message is not in flight. */
     long group(long key) {
-        return holder(key) == null ? Groups.NONE : longs[slotOf(key)];
+        return holder(key) == null ? MessageGroupTable.NONE : longs[slotOf(key)];
     }
 
     /** Adds or updates a message. */
-    void put(long key, Holder holder, long group) {
+    void put(long key, MessageHolder holder, long group) {
         if (8L * (size + 1) > 5L * keys.length) {
             resize(Math.max(8, 2 * keys.length));
         }
         int slot = claimSlot(key);
-        if (objects[slot] != null && longs[slot] == Groups.UNKNOWN) {
+        if (objects[slot] != null && longs[slot] == MessageGroupTable.UNKNOWN) {
             unknownGroups--;
         }
-        unknownGroups += group == Groups.UNKNOWN ? 1 : 0;
+        unknownGroups += group == MessageGroupTable.UNKNOWN ? 1 : 0;
         objects[slot] = holder;
         longs[slot] = group;
     }
@@ -53,7 +53,7 @@ final class InFlightTable extends LongKeyTable {
         if (objects[slot] == null) {
             throw new IllegalStateException("message " + key + " is not dispatched");
         }
-        unknownGroups -= longs[slot] == Groups.UNKNOWN ? 1 : 0;
+        unknownGroups -= longs[slot] == MessageGroupTable.UNKNOWN ? 1 : 0;
         removeAt(slot);
         shrinkIfSparse(KEPT_SLOTS);
     }
@@ -71,7 +71,7 @@ final class InFlightTable extends LongKeyTable {
     /** Visits all messages in unspecified order. */
     void forEach(Visitor visitor) {
         for (int slot = 0; slot < keys.length; slot++) {
-            Holder holder = (Holder) objects[slot];
+            MessageHolder holder = (MessageHolder) objects[slot];
             if (holder != null) {
                 visitor.visit(keys[slot], holder, longs[slot]);
             }

@@ -1,6 +1,6 @@
 package io.corduroy.broker.delivery;
 
-/** When one consumer last made progress, and whether it owes a response to a recall. {@link Recalls} decides by it. */
+/** When one consumer last made progress, and whether it owes a response to a recall. {@link PrefetchRecaller} decides by it. */
 final class RecallState {
     /** Above every priority. */
     static final int NOTHING_UNSEEN = SubscriptionDelivery.PRIORITIES;
@@ -18,7 +18,7 @@ final class RecallState {
     /** The same, but settling counts only when it adds up to a quarter of what it still holds. */
     long paceMs;
     /** How long it may hold messages without progress before it counts as slow. */
-    long timeoutMs = Recalls.FIRST_TIMEOUT_MS;
+    long timeoutMs = PrefetchRecaller.FIRST_TIMEOUT_MS;
 
     private int settledSincePace;
 
@@ -40,7 +40,7 @@ final class RecallState {
         progressMs = nowMs;
         activeMs = nowMs;
         if (!recalled) {
-            timeoutMs = Recalls.FIRST_TIMEOUT_MS;
+            timeoutMs = PrefetchRecaller.FIRST_TIMEOUT_MS;
         }
     }
 
@@ -71,6 +71,6 @@ final class RecallState {
     }
 
     private void backOff() {
-        timeoutMs = Math.min(2 * timeoutMs, Recalls.MAX_TIMEOUT_MS);
+        timeoutMs = Math.min(2 * timeoutMs, PrefetchRecaller.MAX_TIMEOUT_MS);
     }
 }

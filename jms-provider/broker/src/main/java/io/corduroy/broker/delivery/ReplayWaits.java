@@ -42,7 +42,7 @@ public final class ReplayWaits {
     }
 
     private static boolean isReplaying(Subscription subscription) {
-        for (int lane = 0; lane < LaneRange.FIRST_VOLATILE && !subscription.isDeleted(); lane++) {
+        for (int lane = 0; lane < LaneRange.FIRST_TRANSIENT && !subscription.isDeleted(); lane++) {
             LaneProgress progress = subscription.lane(lane);
             if (progress != null && progress.awaitsReplay(-1)) {
                 return true;

@@ -10,7 +10,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ends the {@link Reservations} of a subscription's released messages, at a cost that does not grow with its consumers.
+ * Ends the {@link ReservationSet} of a subscription's released messages, at a cost that does not grow with its consumers.
  *
  * <p>A listed message belongs to few sets, which are found by its block of sequences. An inherited message belongs to those of all
  * resuming consumers, so its release is recorded once, here.
@@ -19,7 +19,7 @@ final class ReservationIndex {
     static final int BLOCK_SIZE = 16;
 
     /** Null while no message is listed. */
-    private @Nullable Map<Long, List<Reservations>> byBlock;
+    private @Nullable Map<Long, List<ReservationSet>> byBlock;
 
     /** The messages that any set has inherited, and those of them that were released since; null before the first. */
     private @Nullable Inheritance inheritance;
@@ -33,15 +33,15 @@ final class ReservationIndex {
     }
 
     /** A set lists its first message of a block. */
-    void enter(Reservations set, int lane, long block) {
+    void enter(ReservationSet set, int lane, long block) {
         byBlock = byBlock == null ? new HashMap<>() : byBlock;
         byBlock.computeIfAbsent(key(lane, block), absent -> new ArrayList<>(1)).add(set);
     }
 
     /** A set lists nothing of a block any more. */
-    void leave(Reservations set, int lane, long block) {
-        Map<Long, List<Reservations>> blocks = Objects.requireNonNull(byBlock);
-        List<Reservations> sets = Objects.requireNonNull(blocks.get(key(lane, block)));
+    void leave(ReservationSet set, int lane, long block) {
+        Map<Long, List<ReservationSet>> blocks = Objects.requireNonNull(byBlock);
+        List<ReservationSet> sets = Objects.requireNonNull(blocks.get(key(lane, block)));
         sets.remove(set);
         if (sets.isEmpty()) {
             blocks.remove(key(lane, block));
@@ -66,7 +66,7 @@ final class ReservationIndex {
         }
         long last = range.lastSequence() / BLOCK_SIZE;
         for (long block = range.firstSequence() / BLOCK_SIZE; byBlock != null && block <= last; block++) {
-            List<Reservations> sets = byBlock.getOrDefault(key(range.lane(), block), List.of());
+            List<ReservationSet> sets = byBlock.getOrDefault(key(range.lane(), block), List.of());
             for (int i = sets.size() - 1; i >= 0; i--) { // backwards, because the set may leave
                 visitCount++;
                 sets.get(i).unlist(range);

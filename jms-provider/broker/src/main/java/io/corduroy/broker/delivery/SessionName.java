@@ -7,7 +7,7 @@ import java.util.stream.Stream;
  * The permanent identity of a client's session. A session processes messages serially, so any of its consumers may
  * follow a message that another has seen.
  */
-public record SessionName(ClientInstanceId client, int number) implements Holder {
+public record SessionName(ClientInstanceId client, int number) implements MessageHolder {
     /** A hash that stands for the session in the log; never 0. It is stored, so the function must not change. */
     long fingerprint() {
         long hash = mix(mix(mix(client.high()) + client.low()) + number);

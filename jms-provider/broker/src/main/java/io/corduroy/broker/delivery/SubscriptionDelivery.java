@@ -14,17 +14,21 @@ import org.jspecify.annotations.Nullable;
  * message per consumer with credit in turn.
  */
 public final class SubscriptionDelivery
-        implements Subscription.Watcher, Dispatcher.Turn, Dispatcher.ReadWaiter, Holdings.Listener, DispatchStep.Owner {
-    static final int FIRST_TRANSIENT = LaneRange.FIRST_VOLATILE;
+        implements Subscription.Watcher,
+                Dispatcher.Turn,
+                Dispatcher.ReadWaiter,
+                InFlightTracker.Listener,
+                DispatchStep.Owner {
+    static final int FIRST_TRANSIENT = LaneRange.FIRST_TRANSIENT;
     public static final int PRIORITIES = DispatchStep.PRIORITIES;
 
     private final Dispatcher dispatcher;
     private final Subscription subscription;
-    private final Consumers consumers;
-    private final Holdings holdings;
-    private final Suspects suspects;
+    private final ConsumerList consumers;
+    private final InFlightTracker holdings;
+    private final PoisonMessageDetector suspects;
     private final DispatchTimers timers;
-    private final Redeliveries redeliveries;
+    private final RedeliveryBarrier redeliveries;
     private final DispatchLists lists;
     private final DispatchStep steps;
     private final DispatchTurn turn;
@@ -35,11 +39,11 @@ public final class SubscriptionDelivery
     SubscriptionDelivery(Dispatcher dispatcher, Subscription subscription) {
         this.dispatcher = dispatcher;
         this.subscription = subscription;
-        this.consumers = new Consumers(dispatcher.tuning());
-        this.suspects = new Suspects(subscription);
-        this.holdings = new Holdings(dispatcher, subscription, this);
+        this.consumers = new ConsumerList(dispatcher.tuning());
+        this.suspects = new PoisonMessageDetector(subscription);
+        this.holdings = new InFlightTracker(dispatcher, subscription, this);
         this.timers = new DispatchTimers(dispatcher, this, holdings, suspects);
-        this.redeliveries = new Redeliveries(this, holdings, dispatcher.tuning());
+        this.redeliveries = new RedeliveryBarrier(this, holdings, dispatcher.tuning());
         this.lists = new DispatchLists(dispatcher, this, holdings);
         this.steps = new DispatchStep(dispatcher, this, holdings, timers, lists);
         this.turn = new DispatchTurn(dispatcher, this, holdings, timers, lists, steps);
@@ -51,7 +55,7 @@ public final class SubscriptionDelivery
     }
 
     @Override
-    public Consumers consumers() {
+    public ConsumerList consumers() {
         return consumers;
     }
 
@@ -222,18 +226,18 @@ public final class SubscriptionDelivery
     }
 
     /** Restores the holder of an entry taken in an earlier epoch: a transaction or a redelivery delay. */
-    public void inherit(int lane, long sequence, Holder holder) {
+    public void inherit(int lane, long sequence, MessageHolder holder) {
         holdings.assign(lane, sequence, holder);
-        if (holder == Holder.Nobody.RESTING) {
+        if (holder == MessageHolder.Nobody.DELAYED) {
             redeliveries.onDelayInherited(lane, sequence);
         }
     }
 
-    boolean release(Consumer consumer, int lane, long sequence, Holder to) {
+    boolean release(Consumer consumer, int lane, long sequence, MessageHolder to) {
         if (holdings.holder(lane, sequence) != consumer) {
             return false;
         }
-        if (to != Holder.Nobody.RETURNING) {
+        if (to != MessageHolder.Nobody.RETURNING) {
             holdings.onSeen(consumer, lane, sequence);
         }
         LaneProgress progress = subscription.isDeleted() ? null : subscription.lane(lane);
@@ -297,7 +301,7 @@ public final class SubscriptionDelivery
         for (LaneRange range : ranges) {
             for (long s = range.firstSequence(); s <= range.lastSequence(); s++) {
                 if (holdings.holder(range.lane(), s) instanceof UndecidedSession) {
-                    holdings.assign(range.lane(), s, Holder.Nobody.RETURNING);
+                    holdings.assign(range.lane(), s, MessageHolder.Nobody.RETURNING);
                     ofTransaction.add(range.lane(), s);
                 }
             }
@@ -341,8 +345,8 @@ public final class SubscriptionDelivery
     }
 
     /** Records that a returned message is in its redelivery delay. */
-    public void onResting(int lane, long sequence) {
-        holdings.assign(lane, sequence, Holder.Nobody.RESTING);
+    public void onRedeliveryDelayed(int lane, long sequence) {
+        holdings.assign(lane, sequence, MessageHolder.Nobody.DELAYED);
     }
 
     @Override
@@ -360,8 +364,8 @@ public final class SubscriptionDelivery
     }
 
     private void settle(int lane, long sequence) {
-        Holder holder = holdings.holder(lane, sequence);
-        if (holder == Holder.Nobody.RESTING) {
+        MessageHolder holder = holdings.holder(lane, sequence);
+        if (holder == MessageHolder.Nobody.DELAYED) {
             redeliveries.onDelayEnded(lane, sequence);
         }
         if (!(holder instanceof Consumer)) { // a consumer releases its messages itself
@@ -425,7 +429,7 @@ public final class SubscriptionDelivery
     }
 
     /** The holder of an in-flight message, or null if it is not in flight. */
-    public @Nullable Holder owner(int lane, long sequence) {
+    public @Nullable MessageHolder owner(int lane, long sequence) {
         return holdings.holder(lane, sequence);
     }
 

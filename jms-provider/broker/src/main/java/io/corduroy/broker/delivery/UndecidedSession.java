@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * Holds the messages acknowledged in an undecided transaction. Once the session abandons the transaction, they may
  * return, so no consumer may follow them in their groups.
  */
-public final class UndecidedSession implements Holder {
+public final class UndecidedSession implements MessageHolder {
     private final SessionName session;
     private @Nullable Set<SessionName> through;
     private boolean givenUp;

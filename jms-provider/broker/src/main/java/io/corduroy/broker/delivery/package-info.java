@@ -1,7 +1,7 @@
 /**
  * Dispatch: consumers, credit and in-flight messages. The state lasts one epoch and uses the partition's thread.
  *
- * <p>The states of a pending message, and its {@link io.corduroy.broker.delivery.Holder} in each:
+ * <p>The states of a pending message, and its {@link io.corduroy.broker.delivery.MessageHolder} in each:
  *
  * <pre>
  * state           holder            entered by                           next
@@ -12,7 +12,7 @@
  *                                                                        or returning if it was prepared
  * returning       Nobody.RETURNING  release of a seen message            available, delayed or a dead letter,
  *                                                                        when its record is applied
- * delayed         Nobody.RESTING    release with a redelivery delay      available, when it is due
+ * delayed         Nobody.DELAYED    release with a redelivery delay      available, when it is due
  * </pre>
  *
  * <p>Internal; not a supported API.

@@ -1,7 +1,7 @@
 package io.corduroy.broker.destination;
 
 import io.corduroy.broker.state.destination.Destination;
-import io.corduroy.broker.state.destination.Load;
+import io.corduroy.broker.state.destination.MessageLoad;
 import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSetting;
@@ -13,7 +13,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The messages that wait in a destination or are on their way there, with the settings that limit them. */
-public record Backlog(DestinationName name, DestinationSettings settings, Load load) {
+public record Backlog(DestinationName name, DestinationSettings settings, MessageLoad load) {
     private static final List<String> REPORTED_SETTINGS = List.of(
             DestinationSetting.MAX_MESSAGES.key(),
             DestinationSetting.MAX_BYTES.key(),
@@ -32,7 +32,7 @@ public record Backlog(DestinationName name, DestinationSettings settings, Load l
             return new Backlog(
                     queue,
                     DestinationSettings.DEFAULTS.with(settings),
-                    new Load(number(row, AdminColumn.MESSAGES), number(row, AdminColumn.BYTES)));
+                    new MessageLoad(number(row, AdminColumn.MESSAGES), number(row, AdminColumn.BYTES)));
         } catch (InvalidArgumentException e) {
             throw new IllegalStateException(queue + " reported invalid limits", e);
         }
@@ -43,21 +43,21 @@ public record Backlog(DestinationName name, DestinationSettings settings, Load l
         return text.isEmpty() ? 0 : Long.parseLong(text);
     }
 
-    public Backlog plus(Load more) {
+    public Backlog plus(MessageLoad more) {
         return new Backlog(name, settings, load.plus(more));
     }
 
     /** Whether it has a limit that can keep such a message out. */
-    public boolean limits(Arrival arrival) {
+    public boolean limits(ArrivalKind arrival) {
         return limits(settings, arrival);
     }
 
-    static boolean limits(DestinationSettings settings, Arrival arrival) {
+    static boolean limits(DestinationSettings settings, ArrivalKind arrival) {
         return (settings.maxMessages() > 0 || settings.maxBytes() > 0) && arrival.isStoppedBy(settings.overflow());
     }
 
     /** The limit that leaves no room for one more message; null if there is room. An empty backlog takes any message. */
-    public @Nullable Overflow overflow(Arrival arrival, long bytes) {
+    public @Nullable ExceededLimit overflow(ArrivalKind arrival, long bytes) {
         if (!limits(arrival)) {
             return null;
         }
@@ -73,10 +73,10 @@ public record Backlog(DestinationName name, DestinationSettings settings, Load l
         return null;
     }
 
-    private Overflow full(Arrival arrival, String metrics) {
-        return new Overflow(
+    private ExceededLimit full(ArrivalKind arrival, String metrics) {
+        return new ExceededLimit(
                 () -> name + " is full: " + metrics + "; consume some, or raise the limit",
-                arrival.atLimit(settings.overflow()) == Arrival.AtLimit.WAITS,
+                arrival.atLimit(settings.overflow()) == ArrivalKind.AtLimit.WAITS,
                 null,
                 settings.maxBytes() > 0 ? load.bytes() : 0,
                 false);

@@ -1,10 +1,10 @@
 package io.corduroy.broker.destination;
 
 import io.corduroy.broker.journal.Journal;
-import io.corduroy.broker.port.Effects;
+import io.corduroy.broker.port.PartitionEffects;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.destination.Destination;
-import io.corduroy.broker.state.destination.Load;
+import io.corduroy.broker.state.destination.MessageLoad;
 import io.corduroy.log.Durability;
 import io.corduroy.protocol.DestinationName;
 import java.util.HashMap;
@@ -35,8 +35,8 @@ public final class BoundQueueDepths {
 
     private final PartitionState state;
     private final Journal journal;
-    private final Outboxes outboxes;
-    private final Effects shell;
+    private final OutboxMover outboxes;
+    private final PartitionEffects shell;
     private final Map<DestinationName, Watch> watches = new HashMap<>(); // for look-ups only
     private final Set<Watch> polled = new LinkedHashSet<>();
     private long nextPollMs = Long.MAX_VALUE;
@@ -55,17 +55,17 @@ public final class BoundQueueDepths {
         boolean changed;
 
         /** All that the bindings have passed on. */
-        Load moved = Load.NONE;
+        MessageLoad moved = MessageLoad.NONE;
 
         /** The part of it that the report is sure to reflect. */
-        Load reflected = Load.NONE;
+        MessageLoad reflected = MessageLoad.NONE;
 
         Watch(Backlog assumed) {
             reported = assumed;
         }
     }
 
-    public BoundQueueDepths(PartitionState state, Journal journal, Outboxes outboxes, Effects shell) {
+    public BoundQueueDepths(PartitionState state, Journal journal, OutboxMover outboxes, PartitionEffects shell) {
         this.state = state;
         this.journal = journal;
         this.outboxes = outboxes;
@@ -81,13 +81,13 @@ public final class BoundQueueDepths {
 
     private Watch watchOf(DestinationName queue) {
         return watches.computeIfAbsent(
-                queue, any -> new Watch(new Backlog(queue, journal.configured(queue), Load.NONE)));
+                queue, any -> new Watch(new Backlog(queue, journal.configured(queue), MessageLoad.NONE)));
     }
 
     /** The durability that a queue elsewhere requires. Without a current report, that may be an fsync. */
     Durability durabilityOf(DestinationName queue) {
         Watch watch = watchOf(queue);
-        return isCurrent(watch) ? journal.durabilityOf(watch.reported.settings()) : Durability.FORCED;
+        return isCurrent(watch) ? journal.durabilityOf(watch.reported.settings()) : Durability.FSYNCED;
     }
 
     private boolean isCurrent(Watch watch) {
@@ -101,8 +101,9 @@ public final class BoundQueueDepths {
      * @param possible further ones that may
      */
     @Nullable
-    Overflow overflow(Quotas.Request request, DestinationName queue, Load sure, Load possible) {
-        Arrival arrival = request.arrival();
+    ExceededLimit overflow(
+            AdmissionControl.Request request, DestinationName queue, MessageLoad sure, MessageLoad possible) {
+        ArrivalKind arrival = request.arrival();
         long bytes = request.bytes();
         Watch watch = watchOf(queue);
         if (!mayLimit(queue, arrival)) {
@@ -114,19 +115,20 @@ public final class BoundQueueDepths {
         }
         hurry(watch, watch.reported.limits(arrival));
         Destination outbox = outboxes.existingOutboxOf(queue);
-        Load forwarding =
-                outbox == null ? Load.NONE : outbox.subscriptions().get(0).untaken();
-        Overflow full = watch.reported.plus(sure).plus(forwarding).overflow(arrival, bytes);
+        MessageLoad forwarding = outbox == null
+                ? MessageLoad.NONE
+                : outbox.subscriptions().get(0).untaken();
+        ExceededLimit full = watch.reported.plus(sure).plus(forwarding).overflow(arrival, bytes);
         boolean unresponsive = watch.asking && watch.askedMs <= journal.nowMs() - CURRENT_MS;
         boolean confirmed = full != null
                 && (full.blocks()
                         ? watch.reportedMs >= watch.quickFromMs
                         : watch.reportNumber > request.reportsBefore());
-        return arrival != Arrival.SEND || unresponsive || confirmed ? full : Overflow.untilKnown(queue);
+        return arrival != ArrivalKind.SEND || unresponsive || confirmed ? full : ExceededLimit.untilKnown(queue);
     }
 
     /** Whether a queue elsewhere has a limit that keeps such messages out, or has yet to report that it has none. */
-    boolean mayLimit(DestinationName queue, Arrival arrival) {
+    boolean mayLimit(DestinationName queue, ArrivalKind arrival) {
         Watch watch = watchOf(queue);
         return (watch.reported.limits(arrival) || watch.reportedMs == Long.MIN_VALUE) && outboxes.canForward();
     }
@@ -146,7 +148,7 @@ public final class BoundQueueDepths {
     }
 
     /** A binding has appended a move of some messages toward a queue. */
-    void onMoved(DestinationName queue, Load load) {
+    void onMoved(DestinationName queue, MessageLoad load) {
         if (wholeHere(queue) == null) {
             Watch watch = watchOf(queue);
             journal.whenApplied(() -> {
@@ -198,22 +200,22 @@ public final class BoundQueueDepths {
     private void poll(Watch watch) {
         DestinationName queue = watch.reported.name();
         Destination outbox = outboxes.existingOutboxOf(queue);
-        Load arrived = outbox == null ? watch.moved : watch.moved.minus(outbox.backlog());
+        MessageLoad arrived = outbox == null ? watch.moved : watch.moved.minus(outbox.backlog());
         polled.remove(watch);
         watch.asking = true;
         long number = ++asked;
         watch.askedMs = journal.nowMs();
         watch.changed = outboxes.isForwardingTo(queue);
-        shell.forwarder().orElseThrow().readFullestShare(queue, row -> {
+        shell.forwarder().orElseThrow().readFullestQueuePartition(queue, row -> {
             watch.asking = false;
             watch.reportedMs = journal.nowMs();
             watch.reportNumber = number;
             watch.reflected = arrived;
             // A missing queue is about to be created, and one that did not respond keeps its settings.
             watch.reported = row.map(cells -> Backlog.parse(queue, cells))
-                    .orElse(new Backlog(queue, watch.reported.settings(), Load.NONE));
-            boolean mayBeFull =
-                    watch.reported.limits(Arrival.SEND) && watch.reported.load().count() > 0;
+                    .orElse(new Backlog(queue, watch.reported.settings(), MessageLoad.NONE));
+            boolean mayBeFull = watch.reported.limits(ArrivalKind.SEND)
+                    && watch.reported.load().count() > 0;
             if (watch.changed || mayBeFull || watch.quickUntilMs >= journal.nowMs()) {
                 schedule(watch);
             }

@@ -4,10 +4,10 @@ import io.corduroy.broker.delivery.Dispatcher;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.port.LogKind;
-import io.corduroy.broker.port.Logs;
 import io.corduroy.broker.port.MessageLog;
+import io.corduroy.broker.port.PartitionLogs;
+import io.corduroy.broker.record.BodyChunkRecord;
 import io.corduroy.broker.record.MoveReason;
-import io.corduroy.broker.record.PieceRecord;
 import io.corduroy.broker.record.RelocatedRecord;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.destination.Destination;
@@ -35,11 +35,11 @@ import org.slf4j.LoggerFactory;
 public final class DeadLetterCopies {
     private static final Logger LOG = LoggerFactory.getLogger(DeadLetterCopies.class);
 
-    private final Logs logs;
+    private final PartitionLogs logs;
     private final PartitionState state;
     private final Journal journal;
     private final Dispatcher dispatcher;
-    private final Outboxes outboxes;
+    private final OutboxMover outboxes;
     private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
     private final ArrayDeque<Pinned> pinned = new ArrayDeque<>();
     /** Waiting for a read, or for the target to be created. */
@@ -53,7 +53,7 @@ public final class DeadLetterCopies {
     private record Pinned(Move move, int lane, int chunk, long position, int index) {}
 
     public DeadLetterCopies(
-            Logs logs, PartitionState state, Journal journal, Dispatcher dispatcher, Outboxes outboxes) {
+            PartitionLogs logs, PartitionState state, Journal journal, Dispatcher dispatcher, OutboxMover outboxes) {
         this.logs = logs;
         this.state = state;
         this.journal = journal;
@@ -63,7 +63,7 @@ public final class DeadLetterCopies {
 
     /** Moves taken messages to a queue on this partition. */
     void add(MoveReason reason, Subscription from, LaneRange range, Supplier<DestinationName> target) {
-        state.volatileChanges().beginMove(from);
+        state.transientChanges().beginMove(from);
         waiting.add(new Waiting(new Move(reason, from, target), range));
         pinWaiting();
     }
@@ -82,7 +82,7 @@ public final class DeadLetterCopies {
                 waiting.addFirst(new Waiting(
                         next.move(), new LaneRange(range.lane(), range.firstSequence() + 1, range.lastSequence())));
             } else {
-                state.volatileChanges().endMove(next.move().from());
+                state.transientChanges().endMove(next.move().from());
             }
         }
         lost.forEach((from, count) -> LOG.warn(
@@ -100,11 +100,11 @@ public final class DeadLetterCopies {
         long position = lane.positionOf(sequence);
         int index = lane.recordIndexOf(sequence);
         LargeMessage body = state.largeMessages(false).of(position, index, topic.id(), number, sequence);
-        for (int chunk = 0; body != null && chunk < body.pieces(); chunk++) {
+        for (int chunk = 0; body != null && chunk < body.chunks(); chunk++) {
             pin(new Pinned(move, number, chunk, body.positionOf(chunk), body.recordIndexOf(chunk)));
         }
         pin(new Pinned(move, number, -1, position, index));
-        state.volatileChanges().remove(move.reason(), move.from(), new LaneRange(number, sequence, sequence));
+        state.transientChanges().remove(move.reason(), move.from(), new LaneRange(number, sequence, sequence));
     }
 
     private void pin(Pinned record) {
@@ -136,9 +136,9 @@ public final class DeadLetterCopies {
     }
 
     private boolean copyChunk(Pinned next, RecordBatch batch) {
-        PieceRecord chunk = new PieceRecord();
+        BodyChunkRecord chunk = new BodyChunkRecord();
         chunk.read(batch.record(next.index()));
-        return append(RelocatedRecord.COPIED_PIECE, chunk.bytes().remaining(), next.chunk(), 0, batch, next.index());
+        return append(RelocatedRecord.COPIED_CHUNK, chunk.bytes().remaining(), next.chunk(), 0, batch, next.index());
     }
 
     private boolean copyMessage(Pinned next, RecordBatch batch) {

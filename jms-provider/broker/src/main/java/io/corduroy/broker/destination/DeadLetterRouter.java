@@ -15,20 +15,24 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Removes expired or undeliverable messages from a subscription. It discards them or moves them to the configured
- * queue, which is created on demand, through {@link Outboxes} if that is on another partition.
+ * queue, which is created on demand, through {@link OutboxMover} if that is on another partition.
  */
 public final class DeadLetterRouter {
     private static final Logger LOG = LoggerFactory.getLogger(DeadLetterRouter.class);
-    private static final int FIRST_TRANSIENT = LaneRange.FIRST_VOLATILE;
+    private static final int FIRST_TRANSIENT = LaneRange.FIRST_TRANSIENT;
 
     private final PartitionState state;
     private final Journal journal;
-    private final Placement placement;
-    private final Outboxes outboxes;
+    private final DestinationPlacement placement;
+    private final OutboxMover outboxes;
     private final DeadLetterCopies copies;
 
     public DeadLetterRouter(
-            PartitionState state, Journal journal, Placement placement, Outboxes outboxes, DeadLetterCopies copies) {
+            PartitionState state,
+            Journal journal,
+            DestinationPlacement placement,
+            OutboxMover outboxes,
+            DeadLetterCopies copies) {
         this.copies = copies;
         this.outboxes = outboxes;
         this.state = state;
@@ -38,7 +42,7 @@ public final class DeadLetterRouter {
 
     /** Whether the messages are already in the configured target queue; an empty name means none. */
     public boolean isThereAlready(String target, Subscription subscription) {
-        DestinationName own = subscription.destination().name().withShare(0);
+        DestinationName own = subscription.destination().name().withQueuePartition(0);
         return !target.isEmpty()
                 && (own.isOutbox() || own.equals(queue(target)) || own.equals(placement.queueHere(target)));
     }
@@ -96,7 +100,7 @@ public final class DeadLetterRouter {
             if (subscription.isDurable(range.lane())) {
                 durable.add(range);
             } else if (!moves) {
-                state.volatileChanges().remove(reason, subscription, range);
+                state.transientChanges().remove(reason, subscription, range);
             } else if (range.lane() >= FIRST_TRANSIENT) {
                 volatiles.add(range);
             } else {

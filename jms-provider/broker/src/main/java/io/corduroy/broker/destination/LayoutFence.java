@@ -2,7 +2,7 @@ package io.corduroy.broker.destination;
 
 import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.journal.Journal;
-import io.corduroy.broker.port.Effects;
+import io.corduroy.broker.port.PartitionEffects;
 import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.destination.Destination;
@@ -10,7 +10,7 @@ import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.ErrorCode;
-import io.corduroy.protocol.ShareLayout;
+import io.corduroy.protocol.QueueLayout;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
 import java.util.LinkedHashSet;
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A change of the partition count announces itself, deletes the empty queue partitions and replaces the home. A
  * queue partition is created only after the home has confirmed the client's count. If the confirmation precedes the
  * announcement, the change finds that partition; if it follows, it cancels the change; after the replacement it fails.
- * Reading the home announces a deletion, as every client reads it first. This state is volatile: a new leader rejects
+ * Reading the home announces a deletion, as every client reads it first. This state is transient: a new leader rejects
  * the change.
  */
 public final class LayoutFence {
@@ -40,8 +40,8 @@ public final class LayoutFence {
 
     private final PartitionState state;
     private final Journal journal;
-    private final Placement placement;
-    private final Effects shell;
+    private final DestinationPlacement placement;
+    private final PartitionEffects shell;
     private final Set<Opening> openings = new LinkedHashSet<>();
     /** Announced repartitionings. Each has its own client. */
     private final Set<Reader> announced = new LinkedHashSet<>();
@@ -59,7 +59,7 @@ public final class LayoutFence {
         Optional<Map<String, String>> ofHome = Optional.empty();
 
         @Nullable
-        Destination shareWhenAsked;
+        Destination queuePartitionWhenAsked;
 
         boolean overtaken;
         long dueMs;
@@ -76,7 +76,7 @@ public final class LayoutFence {
         }
     }
 
-    public LayoutFence(PartitionState state, Journal journal, Placement placement, Effects shell) {
+    public LayoutFence(PartitionState state, Journal journal, DestinationPlacement placement, PartitionEffects shell) {
         this.state = state;
         this.journal = journal;
         this.placement = placement;
@@ -114,7 +114,7 @@ public final class LayoutFence {
 
     private static boolean isGathered(ClientFrame.OpenDestination command) {
         return command.destination().kind() == DestinationName.Kind.TOPIC
-                && ShareLayout.textIn(command.settings()).equals(ShareLayout.OF_GATHERED.text());
+                && QueueLayout.textIn(command.settings()).equals(QueueLayout.OF_GATHERED.text());
     }
 
     private boolean hasConfiguredLayout(ClientFrame.OpenDestination command) {
@@ -126,8 +126,9 @@ public final class LayoutFence {
         if (command.settings().isEmpty() || placement.isHome(command.destination())) {
             return false;
         }
-        Destination share = state.destination(command.destination());
-        return (share == null || !isSameLayout(share.settings().toMap(), command.settings()))
+        Destination queuePartition = state.destination(command.destination());
+        return (queuePartition == null
+                        || !isSameLayout(queuePartition.settings().toMap(), command.settings()))
                 && shell.forwarder().isPresent();
     }
 
@@ -139,7 +140,7 @@ public final class LayoutFence {
     }
 
     private static String idOf(Map<String, String> settings) {
-        return ShareLayout.idIn(ShareLayout.textIn(settings));
+        return QueueLayout.idIn(QueueLayout.textIn(settings));
     }
 
     /** Called on every turn of the leader. */
@@ -157,13 +158,13 @@ public final class LayoutFence {
 
     private void advance(Opening opening) {
         ClientFrame.OpenDestination command = opening.command;
-        Destination share = state.destination(command.destination());
+        Destination queuePartition = state.destination(command.destination());
         if (!opening.link.isOpen()) {
             openings.remove(opening);
             return;
         }
-        if (opening.ofHome.isEmpty() || opening.overtaken || share != opening.shareWhenAsked) {
-            opening.shareWhenAsked = share;
+        if (opening.ofHome.isEmpty() || opening.overtaken || queuePartition != opening.queuePartitionWhenAsked) {
+            opening.queuePartitionWhenAsked = queuePartition;
             opening.overtaken = false;
             askHome(opening);
             return;
@@ -175,26 +176,27 @@ public final class LayoutFence {
                     new ServerFrame.DestinationOpened(command.partition(), command.requestId(), UNKNOWN_ID, Map.of()));
             return;
         }
-        boolean leftover = share != null && needsConfirmation(command);
-        if (share != null && leftover && share.hasLayout()) {
-            journal.append(journal.write.destinationDeleted(share.id())); // left over from a deletion with --force
+        boolean leftover = queuePartition != null && needsConfirmation(command);
+        if (queuePartition != null && leftover && queuePartition.hasLayout()) {
+            journal.append(
+                    journal.write.destinationDeleted(queuePartition.id())); // left over from a deletion with --force
             journal.whenApplied(() -> resume(opening, 0));
             return;
         }
-        if (share != null && leftover) {
+        if (queuePartition != null && leftover) {
             // It may hold messages that were confirmed after its queue was deleted; the successor takes them over.
             if (ClusterLevel.problemOf(settings, journal.level()).isPresent()) {
                 resume(opening, journal.nowMs() + RETRY_MS); // the home has recorded a new level first
                 return;
             }
-            journal.append(journal.write.destinationAltered(share.id(), settings));
+            journal.append(journal.write.destinationAltered(queuePartition.id(), settings));
         }
         opening.open.accept(settings);
         journal.whenApplied(() -> openings.remove(opening));
     }
 
     private void askHome(Opening opening) {
-        DestinationName name = opening.command.destination().withShare(0);
+        DestinationName name = opening.command.destination().withQueuePartition(0);
         Consumer<Optional<Map<String, String>>> responded = settings -> {
             opening.ofHome = settings;
             resume(opening, settings.isEmpty() ? journal.nowMs() + RETRY_MS : 0);
@@ -219,22 +221,22 @@ public final class LayoutFence {
     }
 
     /** Invalidates the pending confirmations of a queue partition that is deleted with {@code --force}. */
-    public void onForcedDeletion(DestinationName share) {
+    public void onForcedDeletion(DestinationName queuePartition) {
         openings.stream()
-                .filter(each -> each.command.destination().equals(share))
+                .filter(each -> each.command.destination().equals(queuePartition))
                 .forEach(each -> each.overtaken = true);
     }
 
     /** A client has read a destination, and may go on to delete it. */
     public void onRead(ClientInstanceId client, Destination destination) {
-        if (isHomeOfShares(destination)
+        if (isHomeOfQueuePartitions(destination)
                 && readers.add(new Reader(client, destination.id()))
                 && readers.size() > MAX_OPENING) {
             readers.remove(readers.iterator().next());
         }
     }
 
-    private boolean isHomeOfShares(Destination destination) {
+    private boolean isHomeOfQueuePartitions(Destination destination) {
         return placement.isHome(destination.name())
                 && (destination.hasLayout()
                         || placement
@@ -269,7 +271,7 @@ public final class LayoutFence {
 
     /** Whether a queue partition may have been created again since a client began to delete the destination. */
     private boolean isDeletionCancelled(ClientInstanceId client, Destination destination) {
-        return isHomeOfShares(destination) && !readers.remove(new Reader(client, destination.id()));
+        return isHomeOfQueuePartitions(destination) && !readers.remove(new Reader(client, destination.id()));
     }
 
     /** What prevents a client from deleting or replacing a destination. */

@@ -3,7 +3,7 @@ package io.corduroy.broker.destination;
 import io.corduroy.broker.attachment.AttachedClient.LinkSide;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.journal.PartitionContext;
-import io.corduroy.broker.port.Effects;
+import io.corduroy.broker.port.PartitionEffects;
 import io.corduroy.broker.record.SettingOrigins;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.destination.Destination;
@@ -13,7 +13,7 @@ import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.ErrorCode;
-import io.corduroy.protocol.ShareLayout;
+import io.corduroy.protocol.QueueLayout;
 import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.operation.OperationCall;
@@ -52,8 +52,8 @@ public final class RelayMigration {
 
     private final PartitionState state;
     private final Journal journal;
-    private final Effects shell;
-    private final Placement placement;
+    private final PartitionEffects shell;
+    private final DestinationPlacement placement;
 
     /** The relays whose other side has said that it is drained, which it then stays. */
     private final Set<Subscription> confirmed = new HashSet<>();
@@ -67,7 +67,7 @@ public final class RelayMigration {
     private boolean asking;
     private long dueMs;
 
-    public RelayMigration(PartitionContext context, Placement placement) {
+    public RelayMigration(PartitionContext context, DestinationPlacement placement) {
         this.state = context.state();
         this.journal = context.journal();
         this.shell = context.shell();
@@ -78,7 +78,7 @@ public final class RelayMigration {
      * The queue that takes the backlog of a subscription on a topic's home. Its name has no character that a client interprets, and
      * the subscription's number keeps it apart from those that read alike.
      */
-    private static DestinationName queueOf(Subscription subscription, Placement placement) {
+    private static DestinationName queueOf(Subscription subscription, DestinationPlacement placement) {
         SubscriptionSpec spec = subscription.spec();
         String wanted = "backlog." + subscription.destination().name().name() + "."
                 + (spec.clientId().isEmpty() ? "" : spec.clientId() + ".") + spec.name();
@@ -89,7 +89,7 @@ public final class RelayMigration {
 
     /** Creates that queue if it is missing. A client would create it with the configured settings, which can drop messages. */
     static DestinationName openQueue(
-            Subscription subscription, Placement placement, PartitionState state, Journal journal) {
+            Subscription subscription, DestinationPlacement placement, PartitionState state, Journal journal) {
         DestinationName name = queueOf(subscription, placement);
         if (state.destination(name) == null) {
             journal.append(journal.write.destinationCreated(name, 0, settingsFor(subscription)));
@@ -185,7 +185,7 @@ public final class RelayMigration {
         shell.forwarder()
                 .orElseThrow()
                 .call(
-                        topic.isRelayHome() ? ShareLayout.GATHERING_PARTITION : shell.partitionOf(topic.name()),
+                        topic.isRelayHome() ? QueueLayout.GATHERING_PARTITION : shell.partitionOf(topic.name()),
                         OperationCall.RELAY_DRAINED,
                         Map.of(AdminArgument.TOPIC.key(), topic.name().name()),
                         reply -> {

@@ -1,6 +1,6 @@
 package io.corduroy.broker.destination;
 
-import io.corduroy.broker.state.Origins;
+import io.corduroy.broker.state.OriginResolver;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.broker.state.destination.RelayDirection;
@@ -10,7 +10,7 @@ import io.corduroy.protocol.DestinationName;
 final class RelayOutbox {
     private RelayOutbox() {}
 
-    static DestinationName nameOf(Destination topic, Placement placement) {
+    static DestinationName nameOf(Destination topic, DestinationPlacement placement) {
         for (int number = 1; ; number++) {
             DestinationName name = RelayDirection.outboxOf(topic, number);
             if (placement.isHere(name)) {
@@ -20,17 +20,17 @@ final class RelayOutbox {
     }
 
     /** Whether a destination is such an outbox, and its topic has been deleted or has nothing more to relay. */
-    static boolean isOrphan(Destination outbox, Placement placement, PartitionState state) {
+    static boolean isOrphan(Destination outbox, DestinationPlacement placement, PartitionState state) {
         if (!RelayDirection.isOutbox(outbox.name())) {
             return false;
         }
-        Destination topic = state.destination(Origins.targetOfOutbox(outbox));
+        Destination topic = state.destination(OriginResolver.targetOfOutbox(outbox));
         return topic == null
                 || !nameOf(topic, placement).equals(outbox.name())
                 || (topic.relay() == null && isEmpty(topic, placement, state));
     }
 
-    static boolean isEmpty(Destination topic, Placement placement, PartitionState state) {
+    static boolean isEmpty(Destination topic, DestinationPlacement placement, PartitionState state) {
         Destination outbox = state.destination(nameOf(topic, placement));
         return outbox == null || outbox.subscriptions().get(0).depth() == 0;
     }

@@ -4,13 +4,13 @@ import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSetting;
-import io.corduroy.protocol.ShareLayout;
+import io.corduroy.protocol.QueueLayout;
 import io.corduroy.protocol.routing.VirtualQueue;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Decides which new topics get the layout {@link ShareLayout#GATHERED}. Only a partition orders messages and assigns groups
+ * Decides which new topics get the layout {@link QueueLayout#GATHERED}. Only a partition orders messages and assigns groups
  * to consumers, so the topics of a pattern have to share one. {@link TopicMoves} gathers those that are older than their
  * pattern.
  */
@@ -35,7 +35,7 @@ public final class TopicGathering {
             return settings;
         }
         if (name.name().startsWith(VirtualQueue.TOPIC_PREFIX) || state.routes().hasPatternFor(name)) {
-            settings.put(LAYOUT, ShareLayout.GATHERED);
+            settings.put(LAYOUT, QueueLayout.GATHERED);
         }
         return settings;
     }

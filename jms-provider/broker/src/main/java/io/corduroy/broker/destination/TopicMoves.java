@@ -1,12 +1,12 @@
 package io.corduroy.broker.destination;
 
+import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.attachment.AttachedClient.LinkSide;
 import io.corduroy.broker.attachment.AttachedClient.RouteRequest;
-import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.connection.AttachedClients;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.journal.PartitionContext;
-import io.corduroy.broker.port.Effects;
+import io.corduroy.broker.port.PartitionEffects;
 import io.corduroy.broker.port.PartitionSettings;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.destination.Destination;
@@ -29,11 +29,12 @@ import org.slf4j.LoggerFactory;
  * Gathers the topics that are older than a pattern, before the pattern gets a subscription on this partition.
  *
  * <p>A topic moves only while no subscription receives it, so there is nothing to take along or to overtake. In a
- * <i>round</i>, every client that may have a route to it forgets that route, and responses to opening it are held. Then the
- * move is recorded. A send that still arrives here began before the move, when the topic had no subscribers: it is confirmed
- * and reaches none.
+ * <i>round</i>, every client that may have a route to it forgets that route, and responses to opening it are held. Then
+ * the move is recorded. A send that still arrives here began before the move, when the topic had no subscribers: it is
+ * confirmed and reaches none.
  *
- * <p>This state is volatile. The subscriber repeats its request to a new leader. See decisions/0050-gathered-topics.md.
+ * <p>This state is transient. The subscriber repeats its request to a new leader. See
+ * decisions/0050-gathered-topics.md.
  */
 public final class TopicMoves {
     private static final Logger LOG = LoggerFactory.getLogger(TopicMoves.class);
@@ -53,7 +54,7 @@ public final class TopicMoves {
     private final PartitionState state;
     private final Journal journal;
     private final AttachedClients clients;
-    private final Effects shell;
+    private final PartitionEffects shell;
 
     /** Requests whose topics are not all found yet, and those that wait for the moves. */
     private final ArrayDeque<Request> searching = new ArrayDeque<>();
@@ -144,14 +145,14 @@ public final class TopicMoves {
     }
 
     /**
-     * Whether the response to opening a destination has to wait; {@code retry} then runs later. A client whose attachment is only promised
+     * Whether the response to opening a destination has to wait; {@code retry} then runs later. A client whose attachment is not yet applied
      * waits for it, because the next leader would otherwise move the topic without asking that client.
      */
     public boolean holdsOpen(AttachedClient client, LinkSide link, Destination destination, Runnable retry) {
         if (!state.movableTopics().contains(destination)) {
             return false;
         }
-        if (client.client != null && state.promises().contains(client.client)) {
+        if (client.client != null && state.earlyRegistrations().contains(client.client)) {
             journal.whenApplied(retry);
             return true;
         }

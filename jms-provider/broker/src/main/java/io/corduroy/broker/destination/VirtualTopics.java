@@ -6,7 +6,7 @@ import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.record.MoveReason;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.destination.Destination;
-import io.corduroy.broker.state.destination.Load;
+import io.corduroy.broker.state.destination.MessageLoad;
 import io.corduroy.broker.state.destination.Subscription;
 import io.corduroy.broker.state.destination.TopicRoutes;
 import io.corduroy.broker.tuning.Threshold;
@@ -28,7 +28,7 @@ public final class VirtualTopics {
 
     private final PartitionState state;
     private final Journal journal;
-    private final Outboxes outboxes;
+    private final OutboxMover outboxes;
     private final BoundQueueDepths depths;
 
     private final Set<Subscription> due = new LinkedHashSet<>();
@@ -42,7 +42,7 @@ public final class VirtualTopics {
     public VirtualTopics(
             PartitionState state,
             Journal journal,
-            Outboxes outboxes,
+            OutboxMover outboxes,
             BoundQueueDepths depths,
             ToLongBiFunction<Subscription, Integer> filteredBelow) {
         this.filteredBelow = filteredBelow;
@@ -131,7 +131,8 @@ public final class VirtualTopics {
             }
         }
         if (count > 0) {
-            Load moved = new Load(count, bytesBefore - binding.untaken().bytes());
+            MessageLoad moved =
+                    new MessageLoad(count, bytesBefore - binding.untaken().bytes());
             DestinationName local = binding.isRelay()
                     ? outboxes.openForRelay(binding.destination())
                     : queue == null

@@ -1,7 +1,7 @@
 package io.corduroy.broker.destination;
 
 import io.corduroy.broker.journal.Journal;
-import io.corduroy.broker.port.Effects;
+import io.corduroy.broker.port.PartitionEffects;
 import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.destination.Destination;
@@ -28,7 +28,7 @@ public final class WildcardReplication {
     private final int partition;
     private final PartitionState state;
     private final Journal journal;
-    private final Effects shell;
+    private final PartitionEffects shell;
     private final Sender sender;
 
     /** On partition 1: the versions that each new partition has confirmed. */
@@ -47,7 +47,8 @@ public final class WildcardReplication {
         void send(int to, long version, Optional<SubscriptionCopy> copy);
     }
 
-    public WildcardReplication(int partition, PartitionState state, Journal journal, Effects shell, Sender sender) {
+    public WildcardReplication(
+            int partition, PartitionState state, Journal journal, PartitionEffects shell, Sender sender) {
         this.partition = partition;
         this.state = state;
         this.journal = journal;

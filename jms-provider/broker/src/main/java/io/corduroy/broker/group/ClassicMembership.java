@@ -38,7 +38,7 @@ import org.slf4j.LoggerFactory;
  * COMPLETING_REBALANCE to STABLE                the leader has sent the assignment; recorded
  * </pre>
  */
-final class ClassicMembership implements Membership {
+final class ClassicMembership implements GroupMembership {
     private static final Logger LOG = LoggerFactory.getLogger(ClassicMembership.class);
 
     private static final int MIN_SESSION_TIMEOUT_MS = 6_000;
@@ -50,7 +50,7 @@ final class ClassicMembership implements Membership {
     private final String name;
     private final GroupContext context;
     private final LongPredicate mayGrowBy;
-    private final Map<String, Member> members = new LinkedHashMap<>();
+    private final Map<String, MemberState> members = new LinkedHashMap<>();
 
     /** IDs that were assigned but have not joined yet, with the time at which they lapse. */
     private final Map<String, Long> reservedIds = new LinkedHashMap<>();
@@ -79,7 +79,8 @@ final class ClassicMembership implements Membership {
         protocolType = recorded.protocolType();
         protocol = recorded.protocol();
         leader = recorded.usesConsumerProtocol() ? "" : recorded.leader();
-        recorded.members().forEach(each -> members.put(each.id(), new Member(protocolType, each, context.nowMs())));
+        recorded.members()
+                .forEach(each -> members.put(each.id(), new MemberState(protocolType, each, context.nowMs())));
         if (state == GroupState.COMPLETING_REBALANCE) {
             rebalance("the coordinator changed");
         }
@@ -89,7 +90,7 @@ final class ClassicMembership implements Membership {
 
     void join(GroupRequest request, String user, Consumer<GroupResponse> reply) {
         GroupMember requested = request.member();
-        Member old = find(requested);
+        MemberState old = find(requested);
         GroupError error = checkJoin(request);
         if (error != GroupError.NONE) {
             reply.accept(GroupResponse.of(error));
@@ -104,7 +105,7 @@ final class ClassicMembership implements Membership {
                 : requested
                         .withIdentity(id, old.info().instanceId(), user)
                         .withAssignment(old.info().assignment());
-        Member member = new Member(request.protocolType(), info, context.nowMs());
+        MemberState member = new MemberState(request.protocolType(), info, context.nowMs());
         reservedIds.remove(id);
         if (!admits(member.bytes() - (old == null ? 0 : old.bytes()))) {
             reply.accept(GroupResponse.of(GroupError.GROUP_MAX_SIZE_REACHED));
@@ -141,13 +142,13 @@ final class ClassicMembership implements Membership {
     }
 
     /** The member has missed its response. The leader of a stable group, though, joins to ask for a rebalance. */
-    private boolean isRepeatedJoin(Member old, GroupMember requested) {
+    private boolean isRepeatedJoin(MemberState old, GroupMember requested) {
         return old.info().protocols().equals(requested.protocols())
                 && (state == GroupState.COMPLETING_REBALANCE
                         || (state == GroupState.STABLE && !old.id().equals(leader)));
     }
 
-    private void enter(Member member, @Nullable Member old, int delayMs, Consumer<GroupResponse> reply) {
+    private void enter(MemberState member, @Nullable MemberState old, int delayMs, Consumer<GroupResponse> reply) {
         boolean delays = old == null && delayMs > 0 && (state == GroupState.EMPTY || delayEndMs != Long.MAX_VALUE);
         members.put(member.id(), member);
         if (old != null && !old.id().equals(member.id())) {
@@ -180,7 +181,7 @@ final class ClassicMembership implements Membership {
             reply.accept(GroupResponse.of(error));
             return;
         }
-        Member member = Objects.requireNonNull(find(request.member()));
+        MemberState member = Objects.requireNonNull(find(request.member()));
         member.synced = true;
         member.hold(reply, context.nowMs());
         if (state == GroupState.STABLE) {
@@ -190,10 +191,10 @@ final class ClassicMembership implements Membership {
         }
     }
 
-    private void assign(Member sender, List<NamedBytes> assignments) {
+    private void assign(MemberState sender, List<NamedBytes> assignments) {
         Map<String, ByteBuffer> byId = new HashMap<>();
         assignments.forEach(each -> byId.put(each.name(), each.bytes()));
-        Function<Member, ByteBuffer> assigned = member -> byId.getOrDefault(member.id(), GroupMember.NO_BYTES);
+        Function<MemberState, ByteBuffer> assigned = member -> byId.getOrDefault(member.id(), GroupMember.NO_BYTES);
         long growth = members.values().stream()
                 .mapToLong(each -> assigned.apply(each).remaining()
                         - each.info().assignment().remaining())
@@ -248,7 +249,7 @@ final class ClassicMembership implements Membership {
         if (reservedIds.remove(requested.id()) != null) {
             return GroupError.NONE;
         }
-        Member member = find(requested);
+        MemberState member = find(requested);
         if (member == null || !(requested.id().isEmpty() || requested.id().equals(member.id()))) {
             return checkMember(requested);
         }
@@ -258,14 +259,14 @@ final class ClassicMembership implements Membership {
     }
 
     private GroupError checkMember(GroupMember requested) {
-        Member member = find(requested);
+        MemberState member = find(requested);
         if (member == null) {
             return GroupError.UNKNOWN_MEMBER_ID;
         }
         return member.id().equals(requested.id()) ? GroupError.NONE : GroupError.FENCED_INSTANCE_ID;
     }
 
-    private @Nullable Member find(GroupMember requested) {
+    private @Nullable MemberState find(GroupMember requested) {
         return requested.isStatic()
                 ? members.values().stream()
                         .filter(each -> each.info().instanceId().equals(requested.instanceId()))
@@ -302,7 +303,7 @@ final class ClassicMembership implements Membership {
     @Override
     public long nextDueMs() {
         return LongStream.concat(
-                        members.values().stream().mapToLong(Member::sessionEndMs),
+                        members.values().stream().mapToLong(MemberState::sessionEndMs),
                         reservedIds.values().stream().mapToLong(Long::longValue))
                 .reduce(Math.min(phaseEndMs, delayEndMs), Math::min);
     }
@@ -325,15 +326,15 @@ final class ClassicMembership implements Membership {
 
     private void completeIfAllJoined() {
         if (isEmpty()
-                || (delayEndMs == Long.MAX_VALUE && members.values().stream().allMatch(Member::isWaiting))) {
+                || (delayEndMs == Long.MAX_VALUE && members.values().stream().allMatch(MemberState::isWaiting))) {
             completeJoin();
         }
     }
 
     private void completeJoin() {
         List<String> joined = members.values().stream()
-                .filter(Member::isWaiting)
-                .map(Member::id)
+                .filter(MemberState::isWaiting)
+                .map(MemberState::id)
                 .toList();
         delayEndMs = Long.MAX_VALUE;
         startPhase();
@@ -352,7 +353,7 @@ final class ClassicMembership implements Membership {
             transition(GroupState.COMPLETING_REBALANCE, "the members joined");
         }
         record(); // before any member learns the number, so that no later coordinator uses it again
-        for (Member member : members.values()) {
+        for (MemberState member : members.values()) {
             member.synced = false;
             member.respond(joined(member), context.nowMs());
         }
@@ -370,7 +371,7 @@ final class ClassicMembership implements Membership {
         List<String> candidates =
                 commonProtocols(members.values().iterator().next().info());
         Map<String, Integer> votes = new TreeMap<>();
-        for (Member member : members.values()) {
+        for (MemberState member : members.values()) {
             member.info().protocols().stream()
                     .map(NamedBytes::name)
                     .filter(candidates::contains)
@@ -388,13 +389,13 @@ final class ClassicMembership implements Membership {
                 .toList();
     }
 
-    private boolean removeAll(Predicate<Member> condition) {
-        List<Member> found = members.values().stream().filter(condition).toList();
+    private boolean removeAll(Predicate<MemberState> condition) {
+        List<MemberState> found = members.values().stream().filter(condition).toList();
         found.forEach(member -> remove(member, GroupError.UNKNOWN_MEMBER_ID));
         return !found.isEmpty();
     }
 
-    private void remove(Member member, GroupError error) {
+    private void remove(MemberState member, GroupError error) {
         members.remove(member.id());
         member.respond(GroupResponse.of(error), context.nowMs());
     }
@@ -419,11 +420,11 @@ final class ClassicMembership implements Membership {
         return growthBytes <= 0 || mayGrowBy.test(growthBytes);
     }
 
-    private GroupResponse joined(Member member) {
+    private GroupResponse joined(MemberState member) {
         return GroupResponse.of(member.id(), member.id().equals(leader) ? view() : view(List.of()));
     }
 
-    private void sendAssignment(Member member) {
+    private void sendAssignment(MemberState member) {
         member.respond(GroupResponse.of(member.id(), view(List.of(member.info()))), context.nowMs());
     }
 
@@ -458,12 +459,13 @@ final class ClassicMembership implements Membership {
 
     @Override
     public long bytes() {
-        return members.values().stream().mapToLong(Member::bytes).sum() + (long) RESERVED_ID_BYTES * reservedIds.size();
+        return members.values().stream().mapToLong(MemberState::bytes).sum()
+                + (long) RESERVED_ID_BYTES * reservedIds.size();
     }
 
     @Override
     public GroupView view() {
-        return view(members.values().stream().map(Member::info).toList());
+        return view(members.values().stream().map(MemberState::info).toList());
     }
 
     private GroupView view(List<GroupMember> shown) {

@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Unlike in Kafka, a member's epoch rises only with its own assignment, so a change records nothing for the other members.
  */
-final class ConsumerMembership implements Membership {
+final class ConsumerMembership implements GroupMembership {
     private static final Logger LOG = LoggerFactory.getLogger(ConsumerMembership.class);
     private static final int ASSIGNMENT_INTERVAL_MS = 1_000;
 
@@ -410,8 +410,8 @@ final class ConsumerMembership implements Membership {
     private void log(GroupMember member, String why) {
         LOG.info(
                 "consumer group changed a member: group={} member={} members={} reason={}",
-                Group.printable(name),
-                Group.printable(member.id()),
+                ConsumerGroup.printable(name),
+                ConsumerGroup.printable(member.id()),
                 members.size(),
                 why);
     }

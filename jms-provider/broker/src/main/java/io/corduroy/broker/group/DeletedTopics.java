@@ -1,6 +1,6 @@
 package io.corduroy.broker.group;
 
-import io.corduroy.broker.destination.Placement;
+import io.corduroy.broker.destination.DestinationPlacement;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.tuning.Threshold;
 import java.util.ArrayList;
@@ -20,14 +20,17 @@ import java.util.stream.Collectors;
 public final class DeletedTopics {
 
     private final PartitionState state;
-    private final Placement placement;
+    private final DestinationPlacement placement;
     private final IntSupplier coordinatorCount;
     private final TopicNotice.Sender sender;
     private final List<TopicRef> unannounced = new ArrayList<>();
     private Set<TopicRef> learned = new HashSet<>();
 
     public DeletedTopics(
-            PartitionState state, Placement placement, IntSupplier coordinatorCount, TopicNotice.Sender sender) {
+            PartitionState state,
+            DestinationPlacement placement,
+            IntSupplier coordinatorCount,
+            TopicNotice.Sender sender) {
         this.state = state;
         this.placement = placement;
         this.coordinatorCount = coordinatorCount;

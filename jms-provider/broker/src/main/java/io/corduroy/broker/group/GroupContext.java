@@ -35,5 +35,5 @@ interface GroupContext {
      * @param encodedBytes their size afterwards
      * @param heapGrowthBytes how much more heap they then take
      */
-    boolean admits(Group group, long encodedBytes, long heapGrowthBytes);
+    boolean admits(ConsumerGroup group, long encodedBytes, long heapGrowthBytes);
 }

@@ -4,14 +4,14 @@ import io.corduroy.broker.access.GroupRules;
 import io.corduroy.broker.access.Permissions;
 import io.corduroy.broker.access.Right;
 import io.corduroy.broker.attachment.AttachedClient;
-import io.corduroy.broker.destination.Placement;
+import io.corduroy.broker.destination.DestinationPlacement;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.journal.PartitionContext;
 import io.corduroy.broker.state.AccessState;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.kafka.PackedOffsets;
 import io.corduroy.broker.state.kafka.StoredGroup;
-import io.corduroy.broker.state.kafka.UserShares;
+import io.corduroy.broker.state.kafka.UserQuotas;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.frame.ClientFrame;
@@ -52,7 +52,7 @@ public final class GroupCoordinator {
     private final int partition;
     private final PartitionState state;
     private final Journal journal;
-    private final Placement placement;
+    private final DestinationPlacement placement;
     private final BooleanSupplier hasLease;
     private final GroupContext context = new Context();
     private final GroupTable groups;
@@ -65,7 +65,10 @@ public final class GroupCoordinator {
 
     /** @param hasLease whether no other replica can have become the leader */
     public GroupCoordinator(
-            PartitionContext context, Placement placement, DeletedTopics deletedTopics, BooleanSupplier hasLease) {
+            PartitionContext context,
+            DestinationPlacement placement,
+            DeletedTopics deletedTopics,
+            BooleanSupplier hasLease) {
         this.partition = context.partition();
         this.state = context.state();
         this.journal = context.journal();
@@ -78,7 +81,7 @@ public final class GroupCoordinator {
     /** This replica leads, and has applied its whole log. */
     public void onEpochStarted() {
         sweep.onEpochStarted();
-        state.groups().all().forEach(recorded -> groups.keep(new Group(recorded, context)));
+        state.groups().all().forEach(recorded -> groups.keep(new ConsumerGroup(recorded, context)));
     }
 
     public void onCall(AttachedClient client, ClientFrame.GroupCall call) {
@@ -97,7 +100,7 @@ public final class GroupCoordinator {
                 request,
                 response -> journal.whenApplied(() -> link.send(new ServerFrame.GroupReply(
                         partition, requestId, GroupWriter.encode(visiblePart(user, response))))));
-        Group group = groups.get(request.group());
+        ConsumerGroup group = groups.get(request.group());
         if (group != null && group.bytes() > MAX_PIPELINED_BYTES) {
             client.work.yieldUntilApplied();
         }
@@ -121,14 +124,14 @@ public final class GroupCoordinator {
             reply.accept(GroupResponse.of(GroupError.GROUP_MAX_SIZE_REACHED));
             return;
         }
-        Group known = groups.get(request.group());
+        ConsumerGroup known = groups.get(request.group());
         if (known != null && request.member().id().isEmpty()) {
             // The timer runs in steps. A client that waits out a session timeout must find the member gone.
             known.membership.onTimer();
             groups.keep(known);
         }
         long user = claimantOf(client, request);
-        Group group = groupOrNew(request.group(), user);
+        ConsumerGroup group = groupOrNew(request.group(), user);
         GroupError error = check(client, request, group);
         if (error == GroupError.NONE && known == null) {
             error = errorForUnknownGroup(request);
@@ -154,19 +157,19 @@ public final class GroupCoordinator {
                 && request.member().id().isEmpty()
                 && state.access().policy().enforced()
                 && client.access.permissions(state).has(Right.ADMIN);
-        return isReset ? UserShares.ANONYMOUS : AccessState.ownerOf(client.info.user());
+        return isReset ? UserQuotas.ANONYMOUS : AccessState.ownerOf(client.info.user());
     }
 
-    private Group groupOrNew(String name, long owner) {
-        Group known = groups.get(name);
+    private ConsumerGroup groupOrNew(String name, long owner) {
+        ConsumerGroup known = groups.get(name);
         return known != null
                 ? known
-                : new Group(new StoredGroup(GroupView.empty(name), owner, PackedOffsets.NONE), context);
+                : new ConsumerGroup(new StoredGroup(GroupView.empty(name), owner, PackedOffsets.NONE), context);
     }
 
     /** Checks the rights and the membership for a commit within a Kafka transaction. */
     public GroupError checkInTransaction(AttachedClient client, GroupRequest commit) {
-        Group group = groupOrNew(commit.group(), UserShares.ANONYMOUS);
+        ConsumerGroup group = groupOrNew(commit.group(), UserQuotas.ANONYMOUS);
         GroupError error = check(client, commit, group);
         if (error == GroupError.NONE && groups.get(group.name) == null) {
             return errorForUnknownGroup(commit);
@@ -191,8 +194,8 @@ public final class GroupCoordinator {
      */
     public GroupError addPending(GroupRequest commit, String user, Consumer<List<GroupOffset>> append) {
         long owner = AccessState.ownerOf(user);
-        Group group = groupOrNew(commit.group(), owner);
-        List<GroupOffset> offsets = group.stamped(Group.distinct(commit.offsets()));
+        ConsumerGroup group = groupOrNew(commit.group(), owner);
+        List<GroupOffset> offsets = group.stamped(ConsumerGroup.distinct(commit.offsets()));
         if (!group.admits(offsets)) {
             return GroupError.INVALID_COMMIT_OFFSET_SIZE;
         }
@@ -212,12 +215,13 @@ public final class GroupCoordinator {
 
     /** Commits the pending offsets of a transaction that has committed. */
     public void commitDecided(String name, List<GroupOffset> offsets) {
-        Group group = groupOrNew(name, UserShares.ANONYMOUS);
+        ConsumerGroup group = groupOrNew(name, UserQuotas.ANONYMOUS);
         group.store(offsets);
         groups.keep(group);
     }
 
-    private void execute(Group group, GroupRequest request, AttachedClient client, Consumer<GroupResponse> reply) {
+    private void execute(
+            ConsumerGroup group, GroupRequest request, AttachedClient client, Consumer<GroupResponse> reply) {
         switch (request.operation()) {
             case JOIN, JOIN_IN_TWO_STEPS, SYNC, HEARTBEAT -> group.onClassicRequest(request, client.info.user(), reply);
             case CONSUMER_HEARTBEAT -> reply.accept(consumerHeartbeat(group, request, client));
@@ -238,7 +242,7 @@ public final class GroupCoordinator {
         }
     }
 
-    private GroupResponse consumerHeartbeat(Group group, GroupRequest request, AttachedClient client) {
+    private GroupResponse consumerHeartbeat(ConsumerGroup group, GroupRequest request, AttachedClient client) {
         ConsumerHeartbeat heartbeat;
         try {
             heartbeat = ConsumerHeartbeat.of(request);
@@ -259,7 +263,7 @@ public final class GroupCoordinator {
                 topic -> user.has(Right.CONSUME, new DestinationName(DestinationName.Kind.TOPIC, topic)));
     }
 
-    private GroupError check(AttachedClient client, GroupRequest request, Group group) {
+    private GroupError check(AttachedClient client, GroupRequest request, ConsumerGroup group) {
         if (group.name.isEmpty() || group.name.length() > MAX_NAME_LENGTH) {
             return GroupError.INVALID_GROUP_ID;
         }
@@ -282,7 +286,7 @@ public final class GroupCoordinator {
         return available ? GroupError.NONE : GroupError.COORDINATOR_NOT_AVAILABLE;
     }
 
-    private Optional<String> denial(AttachedClient client, GroupRequest request, Group group) {
+    private Optional<String> denial(AttachedClient client, GroupRequest request, ConsumerGroup group) {
         Permissions user = client.access.permissions(state);
         if (user.has(Right.ADMIN)) {
             return Optional.empty();
@@ -317,7 +321,7 @@ public final class GroupCoordinator {
     private GroupResponse list(AttachedClient client, String after) {
         List<GroupView> page = new ArrayList<>();
         long bytes = 0;
-        for (Group group : groups.after(after)) {
+        for (ConsumerGroup group : groups.after(after)) {
             if (bytes > 0 && bytes + group.bytes() > PAGE_BYTES) {
                 break;
             }
@@ -331,7 +335,7 @@ public final class GroupCoordinator {
         return new GroupResponse(GroupError.NONE, "", page);
     }
 
-    private GroupError delete(Group group) {
+    private GroupError delete(ConsumerGroup group) {
         if (!group.membership.isEmpty()) {
             return GroupError.NON_EMPTY_GROUP;
         }
@@ -392,7 +396,7 @@ public final class GroupCoordinator {
         }
 
         @Override
-        public boolean admits(Group group, long encodedBytes, long heapGrowthBytes) {
+        public boolean admits(ConsumerGroup group, long encodedBytes, long heapGrowthBytes) {
             return groups.admits(group, encodedBytes, heapGrowthBytes);
         }
     }

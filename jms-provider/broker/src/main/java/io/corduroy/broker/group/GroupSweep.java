@@ -61,7 +61,7 @@ final class GroupSweep {
         Set<TopicRef> seen = new TreeSet<>();
         String last = current.after;
         long bytes = 0;
-        Group group = groups.next(last);
+        ConsumerGroup group = groups.next(last);
         for (; group != null && bytes < journal.tuning().get(Threshold.GROUP_SWEEP_BYTES); group = groups.next(last)) {
             bytes += visit(group, current, seen);
             last = group.name;
@@ -73,7 +73,7 @@ final class GroupSweep {
     }
 
     /** Returns the work done. */
-    private long visit(Group group, Pass current, Set<TopicRef> seen) {
+    private long visit(ConsumerGroup group, Pass current, Set<TopicRef> seen) {
         List<TopicRef> committed = group.committedTopics();
         seen.addAll(committed);
         // These records are as large as the offsets, and free no disk space. A later pass asks again.

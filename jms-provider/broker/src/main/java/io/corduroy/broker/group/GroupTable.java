@@ -2,7 +2,7 @@ package io.corduroy.broker.group;
 
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.record.GroupRecord;
-import io.corduroy.broker.state.kafka.UserShares;
+import io.corduroy.broker.state.kafka.UserQuotas;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -28,11 +28,11 @@ final class GroupTable {
     private final int partition;
     private final Journal journal;
     private final long maxHeapBytes;
-    private final UserShares shares = new UserShares();
-    private final NavigableMap<String, Group> groups = new TreeMap<>();
+    private final UserQuotas quotas = new UserQuotas();
+    private final NavigableMap<String, ConsumerGroup> groups = new TreeMap<>();
 
     /** The groups that have a timeout. Finished ones have none, so they cost the timer nothing. */
-    private final Map<String, Group> timed = new TreeMap<>();
+    private final Map<String, ConsumerGroup> timed = new TreeMap<>();
 
     private long nextDueMs = Long.MAX_VALUE;
     private long nextWarningMs;
@@ -44,19 +44,19 @@ final class GroupTable {
     }
 
     @Nullable
-    Group get(String name) {
+    ConsumerGroup get(String name) {
         return groups.get(name);
     }
 
     /** The groups that follow a name. */
-    Collection<Group> after(String name) {
+    Collection<ConsumerGroup> after(String name) {
         return groups.tailMap(name, false).values();
     }
 
     /** The first of them. */
     @Nullable
-    Group next(String name) {
-        Map.Entry<String, Group> next = groups.higherEntry(name);
+    ConsumerGroup next(String name) {
+        Map.Entry<String, ConsumerGroup> next = groups.higherEntry(name);
         return next == null ? null : next.getValue();
     }
 
@@ -65,7 +65,7 @@ final class GroupTable {
     }
 
     /** Adds a group, or counts its new size, and schedules its next timeout. */
-    void keep(Group group) {
+    void keep(ConsumerGroup group) {
         groups.put(group.name, group);
         charge(group, group.heapBytes());
         long dueMs = group.membership.nextDueMs();
@@ -78,9 +78,9 @@ final class GroupTable {
     }
 
     /** Keeps a group that a client has made grow or has committed for. If it is new or has no owner, it becomes that user's. */
-    void keepFor(Group group, long user) {
-        boolean unowned = group.owner == UserShares.ANONYMOUS || !groups.containsKey(group.name);
-        if (unowned && user != UserShares.ANONYMOUS) {
+    void keepFor(ConsumerGroup group, long user) {
+        boolean unowned = group.owner == UserQuotas.ANONYMOUS || !groups.containsKey(group.name);
+        if (unowned && user != UserQuotas.ANONYMOUS) {
             charge(group, 0);
             group.owner = user;
             journal.append(GroupRecord.owner(group.name, user));
@@ -88,24 +88,24 @@ final class GroupTable {
         keep(group);
     }
 
-    void delete(Group group) {
+    void delete(ConsumerGroup group) {
         journal.append(GroupRecord.deleted(group.name));
         groups.remove(group.name);
         timed.remove(group.name);
         charge(group, 0);
     }
 
-    private void charge(Group group, long bytes) {
-        shares.add(group.owner, bytes - group.chargedBytes);
+    private void charge(ConsumerGroup group, long bytes) {
+        quotas.add(group.owner, bytes - group.chargedBytes);
         group.chargedBytes = bytes;
     }
 
     /** See {@link GroupContext#admits}. */
-    boolean admits(Group group, long encodedBytes, long heapGrowthBytes) {
+    boolean admits(ConsumerGroup group, long encodedBytes, long heapGrowthBytes) {
         long maxPartBytes = Math.min(MAX_PART_BYTES, journal.maxRecordBytes() - RECORD_HEAD_BYTES);
         boolean isNew = !groups.containsKey(group.name);
         long growthBytes = heapGrowthBytes + (isNew ? group.heapBytes() : 0);
-        if (encodedBytes <= maxPartBytes && shares.admits(group.owner, growthBytes, isNew, maxHeapBytes)) {
+        if (encodedBytes <= maxPartBytes && quotas.admits(group.owner, growthBytes, isNew, maxHeapBytes)) {
             return true;
         }
         if (journal.nowMs() >= nextWarningMs) { // Kafka's responses have no text
@@ -113,11 +113,11 @@ final class GroupTable {
             LOG.warn(
                     "consumer group limit reached; split the group, delete unused groups or add heap: partition={} group={} bytes={}/{} userBytes={} allGroupsBytes={}/{}",
                     partition,
-                    Group.printable(group.name),
+                    ConsumerGroup.printable(group.name),
                     encodedBytes,
                     maxPartBytes,
-                    shares.bytesOf(group.owner),
-                    shares.totalBytes(),
+                    quotas.bytesOf(group.owner),
+                    quotas.totalBytes(),
                     maxHeapBytes);
         }
         return false;
@@ -127,7 +127,7 @@ final class GroupTable {
     void run() {
         if (journal.nowMs() >= nextDueMs) {
             nextDueMs = Long.MAX_VALUE;
-            for (Group group : List.copyOf(timed.values())) {
+            for (ConsumerGroup group : List.copyOf(timed.values())) {
                 group.membership.onTimer();
                 keep(group);
             }

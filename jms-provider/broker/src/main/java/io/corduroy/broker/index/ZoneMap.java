@@ -171,10 +171,10 @@ public final class ZoneMap {
     }
 
     /** The batches that may mention a number of a key. */
-    public List<Span> find(int key, long number) {
+    public List<BatchSpan> find(int key, long number) {
         return zones.stream()
                 .filter(zone -> zone.key == key && zone.low <= number && number <= zone.high)
-                .map(zone -> new Span(zone.first, zone.last))
+                .map(zone -> new BatchSpan(zone.first, zone.last))
                 .toList();
     }
 

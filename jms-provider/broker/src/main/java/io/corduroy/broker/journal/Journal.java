@@ -1,8 +1,8 @@
 package io.corduroy.broker.journal;
 
 import io.corduroy.broker.attachment.AttachedClient;
-import io.corduroy.broker.port.Effects;
 import io.corduroy.broker.port.LogKind;
+import io.corduroy.broker.port.PartitionEffects;
 import io.corduroy.broker.port.PartitionSettings;
 import io.corduroy.broker.port.ReplicaView;
 import io.corduroy.broker.record.ClusterLevel;
@@ -28,10 +28,10 @@ import io.corduroy.protocol.DestinationSettings;
 import io.corduroy.protocol.InvalidArgumentException;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.LogPoint;
-import io.corduroy.protocol.ShareLayout;
+import io.corduroy.protocol.QueueLayout;
 import io.corduroy.protocol.Times;
 import io.corduroy.protocol.frame.ClientFrame.Send;
-import io.corduroy.protocol.frame.ClientFrame.SendPiece;
+import io.corduroy.protocol.frame.ClientFrame.SendChunk;
 import io.corduroy.protocol.routing.TopicPattern;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -54,7 +54,7 @@ public final class Journal {
     private final PartitionLog transientLog;
     private final PartitionState state;
     private final PartitionSettings config;
-    private final Effects shell;
+    private final PartitionEffects shell;
     private int unappliedLayouts;
     private final PendingResponses completions = new PendingResponses();
     private final List<Runnable> afterTransient = new ArrayList<>();
@@ -86,7 +86,7 @@ public final class Journal {
             PartitionState state,
             PartitionSettings config,
             ReplicaView replication,
-            Effects shell) {
+            PartitionEffects shell) {
         this.shell = shell;
         this.log = log;
         this.transientLog = transientLog;
@@ -209,7 +209,7 @@ public final class Journal {
 
     /** Appends a step of a transaction and requests a flush. Without {@code fsync} it has the node's durability. */
     public void appendDecision(ByteBuffer record, boolean fsync) {
-        appendLingering(record, fsync ? Durability.FORCED : config.durability());
+        appendLingering(record, fsync ? Durability.FSYNCED : config.durability());
         linger.requestFlush();
     }
 
@@ -218,7 +218,7 @@ public final class Journal {
      * it, and would get a duplicate if the outbox forgot a transfer.
      */
     public boolean fsyncs(Destination destination) {
-        return durabilityOf(destination.settings()) == Durability.FORCED
+        return durabilityOf(destination.settings()) == Durability.FSYNCED
                 || destination.name().isOutbox();
     }
 
@@ -253,7 +253,7 @@ public final class Journal {
     public Durability durabilityOf(DestinationSettings settings) {
         return switch (settings.durability()) {
             case NODE -> config.durability();
-            case FSYNC -> Durability.FORCED;
+            case FSYNC -> Durability.FSYNCED;
             case REPLICATED, OS -> Durability.WRITTEN;
         };
     }
@@ -280,7 +280,7 @@ public final class Journal {
         } else {
             append(movable ? write.movableTopicCreated(name, recorded) : write.destinationCreated(name, 0, recorded));
         }
-        if (!ShareLayout.textIn(recorded).isEmpty()) {
+        if (!QueueLayout.textIn(recorded).isEmpty()) {
             unappliedLayouts++;
             onceApplied(() -> unappliedLayouts--);
         }
@@ -290,7 +290,7 @@ public final class Journal {
     public Map<String, String> withLayout(DestinationName name, Map<String, String> settings) {
         // A stream's destination ID is assigned, and put into its layout ID, when the record is applied.
         boolean stream = "true".equals(settings.get(DestinationSetting.STREAM.key()));
-        NewLayouts.resolve(name, settings, shell, stream ? ShareLayout.idWithHome(wallClockMs, 0) : newLayoutId());
+        NewLayouts.resolve(name, settings, shell, stream ? QueueLayout.idWithHome(wallClockMs, 0) : newLayoutId());
         return settings;
     }
 
@@ -311,7 +311,7 @@ public final class Journal {
     }
 
     /** Creates a queue or stream partition here, with the settings from its home partition. */
-    public void createShare(DestinationName name, DestinationSettings ofHome) throws InvalidArgumentException {
+    public void createQueuePartition(DestinationName name, DestinationSettings ofHome) throws InvalidArgumentException {
         Map<String, String> settings = ofHome.differencesFrom(DestinationSettings.DEFAULTS);
         Optional<String> problem = ClusterLevel.problemOf(settings, level());
         if (problem.isPresent()) {
@@ -395,7 +395,7 @@ public final class Journal {
     /** How far the log is applied and will survive a power loss, as far as the node's durability promises that. */
     public LogPoint durablePoint() {
         return state.epochs()
-                .at(isStandalone() ? Math.min(log.appliedPosition(), log.forcedPosition()) : log.appliedPosition());
+                .at(isStandalone() ? Math.min(log.appliedPosition(), log.fsyncedPosition()) : log.appliedPosition());
     }
 
     public boolean isStandalone() {
@@ -443,9 +443,9 @@ public final class Journal {
      *
      * @throws LogFullException if there is no room for it
      */
-    public void appendChunk(SendPiece chunk) {
+    public void appendChunk(SendChunk chunk) {
         requireNotStuck(chunk.persistent() ? log : transientLog);
-        ByteBuffer head = write.pieceHead(chunk.producer(), chunk.sequence(), chunk.piece());
+        ByteBuffer head = write.chunkHead(chunk.producer(), chunk.sequence(), chunk.chunk());
         if (chunk.persistent()) {
             log.append(wallClockMs, head, chunk.bytes(), config.durability());
             appendedRecords++;
@@ -457,7 +457,7 @@ public final class Journal {
 
     /** Discards the chunks of an abandoned send. */
     public void appendChunksDropped(boolean persistent, long producer, long sequence) {
-        ByteBuffer record = write.piecesDropped(producer, sequence);
+        ByteBuffer record = write.chunksDropped(producer, sequence);
         if (persistent) {
             append(record);
         } else {
@@ -514,8 +514,8 @@ public final class Journal {
     // Early responses
 
     /** Whether client and producer numbers may be handed out before their records are committed. */
-    public boolean mayPromise() {
-        return state.allowsPromises() && state.epoch() == log.epoch() && !isWaitingForSpace();
+    public boolean mayRegisterEarly() {
+        return state.allowsEarlyRegistrations() && state.epoch() == log.epoch() && !isWaitingForSpace();
     }
 
     /** Whether a change of a durable destination or subscription is not applied yet. */

@@ -1,11 +1,11 @@
 package io.corduroy.broker.journal;
 
-import io.corduroy.broker.port.Effects;
+import io.corduroy.broker.port.PartitionEffects;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.MetadataImage;
-import io.corduroy.protocol.ShareLayout;
-import io.corduroy.protocol.Spread;
+import io.corduroy.protocol.PartitionSet;
+import io.corduroy.protocol.QueueLayout;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -23,7 +23,7 @@ final class NewLayouts {
     private NewLayouts() {}
 
     /** Replaces the requested count and layout in the settings by those to record. */
-    static void resolve(DestinationName name, Map<String, String> settings, Effects shell, String id) {
+    static void resolve(DestinationName name, Map<String, String> settings, PartitionEffects shell, String id) {
         boolean stream = "true".equals(settings.get(DestinationSetting.STREAM.key()));
         boolean divisible = stream
                 || (name.kind() == DestinationName.Kind.QUEUE
@@ -31,18 +31,18 @@ final class NewLayouts {
         if (!divisible && !"1".equals(Objects.requireNonNullElse(settings.remove(PARTITIONS), "1"))) {
             LOG.warn("{} gets one partition, because it is exclusive", name);
         }
-        String requested = ShareLayout.textIn(settings);
+        String requested = QueueLayout.textIn(settings);
         settings.remove(LAYOUT);
-        if (requested.equals(ShareLayout.GATHERED) && !stream && needsGathering(name, shell)) {
-            settings.put(LAYOUT, ShareLayout.OF_GATHERED.text());
+        if (requested.equals(QueueLayout.GATHERED) && !stream && needsGathering(name, shell)) {
+            settings.put(LAYOUT, QueueLayout.OF_GATHERED.text());
             return;
         }
-        boolean hashed = requested.equals(ShareLayout.HASHED);
-        if (requested.equals(ShareLayout.GATHERED) || hashed) {
+        boolean hashed = requested.equals(QueueLayout.HASHED);
+        if (requested.equals(QueueLayout.GATHERED) || hashed) {
             requested = "";
         }
         int count = Integer.parseInt(settings.getOrDefault(PARTITIONS, "1").strip());
-        int maxCount = stream ? ShareLayout.MAX_SHARES : Spread.MOST;
+        int maxCount = stream ? QueueLayout.MAX_QUEUE_PARTITIONS : PartitionSet.MOST;
         if (count > maxCount) {
             LOG.warn("{} gets {} of its {} partitions; more are for streams", name, maxCount, count);
             count = maxCount;
@@ -62,31 +62,31 @@ final class NewLayouts {
         List<Integer> candidates = candidates(name, requested, count, shell);
         if (divisible && !settings.containsKey(PARTITIONS)) {
             count = Math.min(
-                    maxCount, Math.max(1, ShareLayout.partitionsIn(requested).size()));
+                    maxCount, Math.max(1, QueueLayout.partitionsIn(requested).size()));
         }
         List<Integer> partitions = IntStream.range(0, count)
-                .mapToObj(share -> candidates.get(share % candidates.size()))
+                .mapToObj(queuePartition -> candidates.get(queuePartition % candidates.size()))
                 .toList();
         settings.put(PARTITIONS, String.valueOf(count));
-        settings.put(LAYOUT, new ShareLayout(partitions, count, id).text());
+        settings.put(LAYOUT, new QueueLayout(partitions, count, id).text());
     }
 
     /** Whether a new destination is a topic that is placed by its name only until a pattern needs it elsewhere. */
-    static boolean isMovable(DestinationName name, Map<String, String> requested, Effects shell) {
-        return ShareLayout.textIn(requested).isEmpty()
+    static boolean isMovable(DestinationName name, Map<String, String> requested, PartitionEffects shell) {
+        return QueueLayout.textIn(requested).isEmpty()
                 && !"true".equals(requested.get(DestinationSetting.STREAM.key()))
                 && needsGathering(name, shell);
     }
 
     /** A topic whose name hashes to the right partition needs no layout. */
-    private static boolean needsGathering(DestinationName name, Effects shell) {
+    private static boolean needsGathering(DestinationName name, PartitionEffects shell) {
         return name.kind() == DestinationName.Kind.TOPIC
                 && shell.forwarder().isPresent()
-                && shell.partitionOf(name) != ShareLayout.GATHERING_PARTITION;
+                && shell.partitionOf(name) != QueueLayout.GATHERING_PARTITION;
     }
 
-    private static List<Integer> candidates(DestinationName name, String requested, int count, Effects shell) {
-        List<Integer> listed = ShareLayout.partitionsIn(requested);
+    private static List<Integer> candidates(DestinationName name, String requested, int count, PartitionEffects shell) {
+        List<Integer> listed = QueueLayout.partitionsIn(requested);
         int available = shell.partitionCount();
         if (listed.stream().anyMatch(each -> each > available)) {
             LOG.warn(
@@ -101,6 +101,6 @@ final class NewLayouts {
         int first = name.kind().isQueue() && count > 1
                 ? shell.partitionOf(name)
                 : MetadataImage.partitionOf(name, available);
-        return Spread.of(first, available, available).partitions();
+        return PartitionSet.of(first, available, available).partitions();
     }
 }

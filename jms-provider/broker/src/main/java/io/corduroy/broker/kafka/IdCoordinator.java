@@ -54,7 +54,7 @@ final class IdCoordinator {
     private final Journal journal;
     private final TransactionStep.Sender sender;
     private final IdTable ids;
-    private final Rounds rounds;
+    private final ParticipantNotifier rounds;
     private final ConnectionOrder connections;
 
     /** At most one request per ID, the oldest first. */
@@ -71,7 +71,7 @@ final class IdCoordinator {
         this.journal = journal;
         this.sender = sender;
         this.ids = new IdTable(partition, memoryBytes, state.transactionalIds(), journal);
-        this.rounds = new Rounds(state.transactionalIds(), journal, sender);
+        this.rounds = new ParticipantNotifier(state.transactionalIds(), journal, sender);
         this.connections = new ConnectionOrder(memoryBytes);
     }
 

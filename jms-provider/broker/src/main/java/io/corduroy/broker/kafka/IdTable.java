@@ -5,7 +5,7 @@ import io.corduroy.broker.record.KafkaRecords;
 import io.corduroy.broker.state.AccessState;
 import io.corduroy.broker.state.kafka.IdleEntries;
 import io.corduroy.broker.state.kafka.TransactionalIds;
-import io.corduroy.broker.state.kafka.UserShares;
+import io.corduroy.broker.state.kafka.UserQuotas;
 import io.corduroy.protocol.transaction.TransactionState;
 import io.corduroy.protocol.transaction.TransactionView;
 import java.nio.ByteBuffer;
@@ -38,9 +38,9 @@ final class IdTable {
     private final Journal journal;
     private final long maxBytes;
     private final Map<String, Change> unapplied = new HashMap<>(); // for look-ups only
-    private final UserShares shares = new UserShares();
+    private final UserQuotas quotas = new UserQuotas();
     private final IdleEntries<String, TransactionView> finished =
-            new IdleEntries<>(shares, TransactionView::changedMs, PROTECTED_MS);
+            new IdleEntries<>(quotas, TransactionView::changedMs, PROTECTED_MS);
     private boolean forgetting;
     private long nextWarningMs;
 
@@ -68,7 +68,7 @@ final class IdTable {
         long owner = AccessState.ownerOf(changed.owner());
         String id = changed.transactionalId();
         boolean isNew = get(id) == null;
-        for (int forgotten = 0; !shares.admits(owner, growth(get(id), changed), isNew, maxBytes); forgotten++) {
+        for (int forgotten = 0; !quotas.admits(owner, growth(get(id), changed), isNew, maxBytes); forgotten++) {
             TransactionView idle =
                     forgotten < FORGOTTEN_PER_RUN ? finished.displacedBy(owner, journal.wallClockMs()) : null;
             if (idle == null) {
@@ -92,8 +92,8 @@ final class IdTable {
                     "memory limit for transactional IDs reached; reuse IDs or add heap: partition={} user={} userBytes={} bytes={}/{}",
                     partition,
                     IdCoordinator.printable(user),
-                    shares.bytesOf(AccessState.ownerOf(user)),
-                    shares.totalBytes(),
+                    quotas.bytesOf(AccessState.ownerOf(user)),
+                    quotas.totalBytes(),
                     maxBytes);
         }
     }
@@ -122,12 +122,12 @@ final class IdTable {
     private void account(@Nullable TransactionView old, @Nullable TransactionView changed) {
         if (old != null) {
             long owner = AccessState.ownerOf(old.owner());
-            shares.add(owner, -TransactionalIds.bytesOf(old));
+            quotas.add(owner, -TransactionalIds.bytesOf(old));
             finished.remove(owner, old.transactionalId());
         }
         if (changed != null) {
             long owner = AccessState.ownerOf(changed.owner());
-            shares.add(owner, TransactionalIds.bytesOf(changed));
+            quotas.add(owner, TransactionalIds.bytesOf(changed));
             if (!changed.state().isUnfinished()) {
                 finished.add(owner, changed.transactionalId(), changed);
             }

@@ -8,7 +8,7 @@ import io.corduroy.broker.group.GroupCoordinator;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.journal.PartitionContext;
 import io.corduroy.broker.limit.MemoryLimits;
-import io.corduroy.broker.port.Effects;
+import io.corduroy.broker.port.PartitionEffects;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.broker.state.kafka.TransactionalIds;
@@ -19,6 +19,7 @@ import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.group.GroupRequest;
 import io.corduroy.protocol.transaction.TransactionCodec;
 import io.corduroy.protocol.transaction.TransactionError;
+import io.corduroy.protocol.transaction.TransactionRequest;
 import io.corduroy.protocol.transaction.TransactionRequest.Add;
 import io.corduroy.protocol.transaction.TransactionRequest.CommitOffsets;
 import io.corduroy.protocol.transaction.TransactionRequest.Describe;
@@ -26,7 +27,6 @@ import io.corduroy.protocol.transaction.TransactionRequest.End;
 import io.corduroy.protocol.transaction.TransactionRequest.Init;
 import io.corduroy.protocol.transaction.TransactionRequest.ListIds;
 import io.corduroy.protocol.transaction.TransactionRequest.ListProducers;
-import io.corduroy.protocol.transaction.TransactionRequest;
 import io.corduroy.protocol.transaction.TransactionResponse;
 import io.corduroy.protocol.transaction.TransactionView;
 import java.util.ArrayDeque;
@@ -46,10 +46,10 @@ public final class KafkaTransactions {
     private final int partition;
     private final PartitionState state;
     private final Journal journal;
-    private final Effects shell;
+    private final PartitionEffects shell;
     private final BooleanSupplier hasLease;
     private final IdCoordinator coordinator;
-    private final Participant participant;
+    private final KafkaParticipant participant;
 
     /** Steps from this partition to itself. */
     private final ArrayDeque<TransactionStep> local = new ArrayDeque<>();
@@ -74,7 +74,7 @@ public final class KafkaTransactions {
             }
         };
         coordinator = new IdCoordinator(partition, context.config().memoryBytes(), state, journal, sender);
-        participant = new Participant(
+        participant = new KafkaParticipant(
                 context.config().memoryBytes(), state.joinedProducers(), journal, groups, limits, sender);
     }
 

@@ -53,7 +53,7 @@ final class ArrivalColumns {
 
     private void makeRoom(int count) {
         if (count > lengths.length) {
-            lengths = Arrays.copyOf(lengths, Chunk.grownLength(lengths.length, count));
+            lengths = Arrays.copyOf(lengths, LaneChunk.grownLength(lengths.length, count));
             seconds = seconds.length == 0 ? NO_TIMES : Arrays.copyOf(seconds, lengths.length);
             lengthsAreShared = false;
         }
@@ -64,8 +64,8 @@ final class ArrivalColumns {
         if (end > lengths.length) {
             return first + 1;
         }
-        int sameLength = Chunk.sameUntil(lengths, first, end);
-        return seconds.length == 0 ? sameLength : Chunk.sameUntil(seconds, first, sameLength);
+        int sameLength = LaneChunk.sameUntil(lengths, first, end);
+        return seconds.length == 0 ? sameLength : LaneChunk.sameUntil(seconds, first, sameLength);
     }
 
     /** Sets a length that was unknown when the entry was added. */

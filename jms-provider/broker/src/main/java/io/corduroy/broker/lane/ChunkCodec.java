@@ -32,13 +32,13 @@ final class ChunkCodec {
     private ChunkCodec() {}
 
     /** Upper bound of the bytes that {@link #put} writes. */
-    static int maxBytes(Chunk chunk) {
+    static int maxBytes(LaneChunk chunk) {
         return 4 * Varints.MAX_BYTES
-                + RUN_BYTES * (COLUMNS * chunk.count + chunk.marks.slots() * (1 + Chunk.CAPACITY / Long.SIZE));
+                + RUN_BYTES * (COLUMNS * chunk.count + chunk.marks.slots() * (1 + LaneChunk.CAPACITY / Long.SIZE));
     }
 
     /** Writes the durable contents of a chunk, without the taken bits. */
-    static void put(ByteBuffer out, Chunk chunk) {
+    static void put(ByteBuffer out, LaneChunk chunk) {
         int features = (chunk.hasExpirations() ? HAS_EXPIRATIONS : 0)
                 + (chunk.hasMoveReasons() ? HAS_MOVE_REASONS : 0)
                 + (chunk.hasArrivals() ? HAS_ARRIVALS : 0)
@@ -80,7 +80,7 @@ final class ChunkCodec {
     }
 
     /** The indexes at which a cell may differ from the one before, and the count. In a run only the first two do. */
-    private static BitSet possibleChanges(Chunk chunk) {
+    private static BitSet possibleChanges(LaneChunk chunk) {
         BitSet changes = new BitSet(chunk.count + 1);
         for (int i = 0; i < chunk.count; i = chunk.runEnd(i)) {
             changes.set(i, i + 2);
@@ -89,20 +89,20 @@ final class ChunkCodec {
         return changes;
     }
 
-    private static boolean follows(Chunk chunk, int i) {
+    private static boolean follows(LaneChunk chunk, int i) {
         return i > 0 && chunk.position(i) == chunk.position(i - 1);
     }
 
     /** Reads a chunk and computes its exact position bounds. */
-    static Chunk read(ByteBuffer in) {
+    static LaneChunk read(ByteBuffer in) {
         long firstSequence = Varints.get(in);
         int count = Varints.getInt(in);
         int features = Varints.getInt(in);
         int slots = Varints.getInt(in);
-        if (count > Chunk.CAPACITY) {
+        if (count > LaneChunk.CAPACITY) {
             throw new MalformedRecordException("a chunk of " + count + " entries");
         }
-        Chunk chunk = new Chunk(firstSequence, count);
+        LaneChunk chunk = new LaneChunk(firstSequence, count);
         if ((features & IS_SPARSE) != 0) {
             chunk.makeSparse();
         }
@@ -121,7 +121,7 @@ final class ChunkCodec {
         return chunk;
     }
 
-    private static void readEntries(ByteBuffer in, int count, int features, Chunk chunk) {
+    private static void readEntries(ByteBuffer in, int count, int features, LaneChunk chunk) {
         ColumnCursor offsets = new ColumnCursor(in, count, (features & IS_SPARSE) != 0);
         ColumnCursor positions = new ColumnCursor(in, count, true);
         ColumnCursor indexes = new ColumnCursor(in, count, true);

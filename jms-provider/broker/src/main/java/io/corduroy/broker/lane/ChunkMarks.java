@@ -127,7 +127,7 @@ final class ChunkMarks {
         return slot >= slots ? 0 : wordOf(excluded, word) ^ (own == null ? 0 : own.differences.word(word));
     }
 
-    // The taken state, which is volatile
+    // The taken state, which is transient
 
     boolean isTaken(int slot, int i) {
         Slot own = find(slot);
@@ -239,7 +239,7 @@ final class ChunkMarks {
         int word = i >>> 6;
         long[] large = word < words.length
                 ? words
-                : Arrays.copyOf(words, Math.min(Chunk.CAPACITY >>> 6, Math.max(word + 1, 2 * words.length)));
+                : Arrays.copyOf(words, Math.min(LaneChunk.CAPACITY >>> 6, Math.max(word + 1, 2 * words.length)));
         large[word] ^= 1L << i;
         return large;
     }

@@ -1,7 +1,7 @@
 package io.corduroy.broker.lane;
 
 /** The part of a chunk that stays in memory when its entries are paged out. */
-abstract sealed class ChunkSummary permits Chunk, Page {
+abstract sealed class ChunkSummary permits LaneChunk, LanePage {
     final long firstSequence;
     /** The sequence after the last entry. */
     long endSequence;
@@ -29,7 +29,7 @@ abstract sealed class ChunkSummary permits Chunk, Page {
     }
 
     /** Whether this is a true summary of a chunk. */
-    final boolean describes(Chunk chunk) {
+    final boolean describes(LaneChunk chunk) {
         return firstSequence == chunk.firstSequence
                 && endSequence == chunk.endSequence
                 && live == chunk.live

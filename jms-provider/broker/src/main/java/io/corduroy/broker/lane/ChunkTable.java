@@ -22,7 +22,7 @@ final class ChunkTable {
     /** The result of the latest search. */
     private int hint;
     /** The last chunk, while it takes more entries. All others are full. */
-    private @Nullable Chunk open;
+    private @Nullable LaneChunk open;
 
     private boolean paged;
 
@@ -98,20 +98,20 @@ final class ChunkTable {
     }
 
     /** A chunk of this table, paged in if necessary. */
-    Chunk load(ChunkSummary summary) {
-        return summary instanceof Page page ? pageIn(page) : (Chunk) summary;
+    LaneChunk load(ChunkSummary summary) {
+        return summary instanceof LanePage page ? pageIn(page) : (LaneChunk) summary;
     }
 
     /** Reads a chunk without caching it. */
-    Chunk peek(ChunkSummary summary) {
-        return summary instanceof Page page ? memory.read(page) : (Chunk) summary;
+    LaneChunk peek(ChunkSummary summary) {
+        return summary instanceof LanePage page ? memory.read(page) : (LaneChunk) summary;
     }
 
     /** The chunk that holds an entry, paged in if necessary; null if there is none. */
     @Nullable
-    Chunk chunkWith(long sequence) {
+    LaneChunk chunkWith(long sequence) {
         ChunkSummary found = summary(sequence);
-        Chunk chunk = found == null ? null : load(found);
+        LaneChunk chunk = found == null ? null : load(found);
         return chunk == null || (chunk.isSparse() && chunk.indexOf(sequence) < 0) ? null : chunk;
     }
 
@@ -146,9 +146,9 @@ final class ChunkTable {
         if (open != null && !open.reaches(sequence)) {
             close();
         }
-        Chunk chunk = open;
+        LaneChunk chunk = open;
         if (chunk == null) {
-            chunk = new Chunk(sequence);
+            chunk = new LaneChunk(sequence);
             open = chunk;
             add(chunk);
         }
@@ -158,9 +158,9 @@ final class ChunkTable {
         }
     }
 
-    /** Repeats the last entry as far as its chunk allows, and returns how often. See {@link Chunk#repeatLast}. */
+    /** Repeats the last entry as far as its chunk allows, and returns how often. See {@link LaneChunk#repeatLast}. */
     int repeatLast(int atMost) {
-        Chunk chunk = open;
+        LaneChunk chunk = open;
         if (chunk == null || !chunk.isRegular()) {
             return 0;
         }
@@ -177,7 +177,7 @@ final class ChunkTable {
     }
 
     private void close() {
-        Chunk chunk = open;
+        LaneChunk chunk = open;
         if (chunk != null) {
             open = null;
             memory.onFull(chunk);
@@ -189,7 +189,7 @@ final class ChunkTable {
         close();
         paged = true;
         add(summary);
-        if (summary instanceof Chunk chunk) {
+        if (summary instanceof LaneChunk chunk) {
             open = chunk;
             if (chunk.isSparse() || isAligned(chunk.endSequence)) {
                 close();
@@ -214,7 +214,7 @@ final class ChunkTable {
 
     /** Drops the chunk that covers a sequence, if it is full and has no live entry. */
     void dropIfDead(long sequence) {
-        if (summary(sequence) instanceof Chunk chunk && chunk.live == 0 && isFull(chunk)) {
+        if (summary(sequence) instanceof LaneChunk chunk && chunk.live == 0 && isFull(chunk)) {
             memory.onGone(chunk);
             remove(find(sequence));
         }
@@ -252,11 +252,11 @@ final class ChunkTable {
         if (last + 1 < length && fits(first, last + 1, live + at(last + 1).live)) {
             live += at(++last).live;
         }
-        Chunk oldest = peek(at(first));
-        Chunk merged = new Chunk(oldest.firstLive(), live);
+        LaneChunk oldest = peek(at(first));
+        LaneChunk merged = new LaneChunk(oldest.firstLive(), live);
         merged.makeSparse();
         for (int index = first; index <= last; index++) {
-            Chunk each = index == first ? oldest : peek(at(index));
+            LaneChunk each = index == first ? oldest : peek(at(index));
             merged.addLive(each);
             memory.onGone(each);
         }
@@ -276,7 +276,7 @@ final class ChunkTable {
     /** Drops all chunks, so that an idle lane takes almost no memory. */
     void clear() {
         for (int index = start; index < length; index++) {
-            if (chunks[index] instanceof Chunk chunk) {
+            if (chunks[index] instanceof LaneChunk chunk) {
                 memory.onGone(chunk);
             }
             chunks[index] = null;
@@ -292,8 +292,8 @@ final class ChunkTable {
 
     // Paging
 
-    private Chunk pageIn(Page page) {
-        Chunk chunk = memory.read(page);
+    private LaneChunk pageIn(LanePage page) {
+        LaneChunk chunk = memory.read(page);
         if (check != null && !check.passes(page, chunk)) {
             memory.onSuspicion();
         }
@@ -307,12 +307,12 @@ final class ChunkTable {
 
     /** Whether a chunk is in memory and also has an up-to-date page. */
     boolean isPagedChunkInMemory(long sequence) {
-        return summary(sequence) instanceof Chunk chunk && chunk.page() != null;
+        return summary(sequence) instanceof LaneChunk chunk && chunk.page() != null;
     }
 
     /** Evicts such a chunk; returns false if it has taken entries and must stay. */
     boolean pageOut(long sequence) {
-        if (!(summary(sequence) instanceof Chunk chunk) || chunk.hasTaken()) {
+        if (!(summary(sequence) instanceof LaneChunk chunk) || chunk.hasTaken()) {
             return false;
         }
         memory.onGone(chunk);
@@ -327,7 +327,7 @@ final class ChunkTable {
     }
 
     /** A checkpoint has stored a chunk as of the given modification count. */
-    void onPageStored(Chunk chunk, Page page, int afterChanges) {
+    void onPageStored(LaneChunk chunk, LanePage page, int afterChanges) {
         chunk.onPageStored(page, afterChanges);
         if (chunk.page() == page && summary(chunk.firstSequence) == chunk) {
             memory.onPaged(this, chunk);
@@ -341,7 +341,7 @@ final class ChunkTable {
     long footprintBytesFrom(long sequence) {
         long bytes = 0;
         for (int index = find(sequence); index < length; index++) {
-            bytes += chunks[index] instanceof Chunk chunk ? chunk.footprintBytes() : Page.FOOTPRINT_BYTES;
+            bytes += chunks[index] instanceof LaneChunk chunk ? chunk.footprintBytes() : LanePage.FOOTPRINT_BYTES;
         }
         return bytes;
     }
@@ -350,7 +350,7 @@ final class ChunkTable {
     ChunkTable frozen() {
         ChunkTable copy = new ChunkTable(memory.withoutBound());
         copy.chunks = new ChunkSummary[size()];
-        forEach(each -> copy.add(each instanceof Chunk chunk ? chunk.frozen() : each));
+        forEach(each -> copy.add(each instanceof LaneChunk chunk ? chunk.frozen() : each));
         return copy;
     }
 }

@@ -62,7 +62,7 @@ final class EntryBits {
     private void flipInWords(int i) {
         int number = i >>> 6;
         if (number >= words.length) {
-            words = Arrays.copyOf(words, Math.min(Chunk.CAPACITY >>> 6, Math.max(number + 1, 2 * words.length)));
+            words = Arrays.copyOf(words, Math.min(LaneChunk.CAPACITY >>> 6, Math.max(number + 1, 2 * words.length)));
         }
         words[number] ^= 1L << i;
     }

@@ -77,7 +77,7 @@ public final class Lane {
     public long append(long position, int recordIndex, int needers, long expirationMs, long lengthBytes, long cameMs) {
         boolean retained = nextSequence >= retainedFrom;
         long sequence = appendUnretained(position, recordIndex, retained ? needers + 1 : needers, expirationMs);
-        Chunk chunk = retained || (bytes != null && needers > 0 && lengthBytes > 0) ? chunkWith(sequence) : null;
+        LaneChunk chunk = retained || (bytes != null && needers > 0 && lengthBytes > 0) ? chunkWith(sequence) : null;
         if (chunk != null) {
             chunk.setArrival(lengthBytes, retained ? cameMs : 0);
         }
@@ -120,7 +120,7 @@ public final class Lane {
      * @param slotCount exclusive upper bound of the subscriptions' slots
      */
     public void exclude(long sequence, int slotCount) {
-        Chunk chunk = chunkWith(sequence);
+        LaneChunk chunk = chunkWith(sequence);
         if (chunk != null) {
             chunk.exclude(chunk.indexOf(sequence), slotCount);
         }
@@ -164,7 +164,7 @@ public final class Lane {
 
     /** The chunk that holds an entry; null if there is none. */
     @Nullable
-    Chunk chunkWith(long sequence) {
+    LaneChunk chunkWith(long sequence) {
         return chunks.chunkWith(sequence);
     }
 
@@ -174,7 +174,7 @@ public final class Lane {
      * @return the position of its batch if that was the last reference, else {@link #NONE}
      */
     long release(long sequence) {
-        Chunk chunk = chunkWith(sequence);
+        LaneChunk chunk = chunkWith(sequence);
         if (chunk == null) {
             throw new IllegalStateException("entry " + sequence + " is released but missing");
         }
@@ -228,7 +228,7 @@ public final class Lane {
 
     /** Length of any entry; 0 if it is unknown. Unless the entry is retained, another replica may know it or not. */
     public long knownLengthOf(long sequence) {
-        Chunk chunk = chunkWith(sequence);
+        LaneChunk chunk = chunkWith(sequence);
         return chunk == null ? 0 : chunk.lengthBytes(chunk.indexOf(sequence));
     }
 
@@ -236,7 +236,7 @@ public final class Lane {
 
     /** Adds a reference to a live entry. */
     void addReference(long sequence) {
-        Chunk chunk = Objects.requireNonNull(chunkWith(sequence));
+        LaneChunk chunk = Objects.requireNonNull(chunkWith(sequence));
         int i = chunk.indexOf(sequence);
         if (sequence >= retainedFrom && chunk.references(i) == 1) {
             totals.retainedCount--;
@@ -263,7 +263,7 @@ public final class Lane {
      */
     public long letGo() {
         long sequence = retainedFrom;
-        Chunk chunk = isRetained(sequence) ? chunkWith(sequence) : null;
+        LaneChunk chunk = isRetained(sequence) ? chunkWith(sequence) : null;
         if (chunk == null) {
             throw new IllegalStateException("entry " + sequence + " is discarded but was not retained");
         }
@@ -291,7 +291,7 @@ public final class Lane {
         if (!isRetained(sequence) || referencesOf(sequence) != 1) {
             throw new IllegalStateException("entry " + sequence + " is discarded but is needed or not retained");
         }
-        Chunk chunk = Objects.requireNonNull(chunkWith(sequence));
+        LaneChunk chunk = Objects.requireNonNull(chunkWith(sequence));
         int i = chunk.indexOf(sequence);
         totals.onDiscarded(chunk.lengthBytes(i), 1);
         chunk.release(i);
@@ -352,7 +352,7 @@ public final class Lane {
 
     /** Arrival time in milliseconds since 1970, rounded up to seconds; 0 if the entry is not retained. */
     public long cameMs(long sequence) {
-        Chunk chunk = isRetained(sequence) ? chunkWith(sequence) : null;
+        LaneChunk chunk = isRetained(sequence) ? chunkWith(sequence) : null;
         return chunk == null ? 0 : chunk.arrivalMs(chunk.indexOf(sequence));
     }
 
@@ -378,7 +378,7 @@ public final class Lane {
 
     /** Whether an entry is paged out, which implies that a durable subscription or retention needs it. */
     public boolean isOnPage(long sequence) {
-        return chunks.summary(sequence) instanceof Page;
+        return chunks.summary(sequence) instanceof LanePage;
     }
 
     /**
@@ -393,15 +393,15 @@ public final class Lane {
     /**
      * Captures the lane for a checkpoint that pages its full chunks.
      *
-     * @param volatileNeeds progress of the non-durable subscriptions
+     * @param transientNeeds progress of the non-durable subscriptions
      */
-    public LaneImage image(List<LaneProgress> volatileNeeds) {
-        LaneImage image = new LaneImage(this, volatileNeeds, chunks.slotCount(), chunks.size());
+    public LaneImage image(List<LaneProgress> transientNeeds) {
+        LaneImage image = new LaneImage(this, transientNeeds, chunks.slotCount(), chunks.size());
         chunks.forEach(each -> {
-            if (each instanceof Chunk chunk) {
+            if (each instanceof LaneChunk chunk) {
                 image.add(chunk, chunks.isFull(chunk));
             } else {
-                image.add((Page) each);
+                image.add((LanePage) each);
             }
         });
         return image;
@@ -409,7 +409,7 @@ public final class Lane {
 
     /** Restores the next chunk from an item that {@link LaneImage} wrote. */
     public void restore(boolean onPage, ByteBuffer in) {
-        ChunkSummary chunk = onPage ? Page.read(in) : ChunkCodec.read(in);
+        ChunkSummary chunk = onPage ? LanePage.read(in) : ChunkCodec.read(in);
         chunks.restore(chunk);
         liveCount += chunk.live;
         nextSequence = chunk.endSequence;
@@ -504,25 +504,25 @@ public final class Lane {
 
     /** The position of an entry's batch; {@link #NONE} if the entry is gone. */
     public long positionOf(long sequence) {
-        Chunk chunk = chunkWith(sequence);
+        LaneChunk chunk = chunkWith(sequence);
         return chunk == null ? NONE : chunk.position(chunk.indexOf(sequence));
     }
 
     /** The index of an entry's record in its batch; −1 if the entry is gone. */
     public int recordIndexOf(long sequence) {
-        Chunk chunk = chunkWith(sequence);
+        LaneChunk chunk = chunkWith(sequence);
         return chunk == null ? -1 : chunk.recordIndex(chunk.indexOf(sequence));
     }
 
     /** Expiration time in milliseconds since 1970; 0 for never or if the entry is gone. */
     public long expirationOf(long sequence) {
-        Chunk chunk = chunkWith(sequence);
+        LaneChunk chunk = chunkWith(sequence);
         return chunk == null ? 0 : chunk.expirationMs(chunk.indexOf(sequence));
     }
 
     /** Sets the move reason of the last entry; the number must be positive. */
     public void setMoveReasonOfLast(int number) {
-        Chunk chunk = chunkWith(nextSequence - 1);
+        LaneChunk chunk = chunkWith(nextSequence - 1);
         if (chunk != null) {
             chunk.setMoveReason(chunk.indexOf(nextSequence - 1), number);
         }
@@ -530,7 +530,7 @@ public final class Lane {
 
     /** The number set by {@link #setMoveReasonOfLast}; 0 if the entry was not moved or is gone. */
     public int moveReasonOf(long sequence) {
-        Chunk chunk = chunkWith(sequence);
+        LaneChunk chunk = chunkWith(sequence);
         return chunk == null ? 0 : chunk.moveReason(chunk.indexOf(sequence));
     }
 
@@ -541,7 +541,7 @@ public final class Lane {
 
     /** How many subscriptions need an entry, plus one if it is retained; 0 if it is gone. */
     public int referencesOf(long sequence) {
-        Chunk chunk = chunkWith(sequence);
+        LaneChunk chunk = chunkWith(sequence);
         return chunk == null ? 0 : chunk.references(chunk.indexOf(sequence));
     }
 
@@ -552,7 +552,7 @@ public final class Lane {
 
     /** Points an existing entry to its relocated record. */
     public void relocate(long sequence, long position, int recordIndex) {
-        Chunk chunk = chunkWith(sequence);
+        LaneChunk chunk = chunkWith(sequence);
         if (chunk == null) {
             throw new IllegalStateException("entry " + sequence + " is relocated but missing");
         }
@@ -611,7 +611,7 @@ public final class Lane {
     /** Clears the marks of a deleted subscription. */
     void clearMarks(int slot) {
         chunks.forEach(each -> {
-            if (each instanceof Chunk chunk) {
+            if (each instanceof LaneChunk chunk) {
                 chunk.marks.clear(slot); // marks on pages precede the slot's next subscription
             }
         });

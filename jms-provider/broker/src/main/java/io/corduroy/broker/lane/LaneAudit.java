@@ -5,8 +5,9 @@ import java.util.BitSet;
 import java.util.List;
 
 /**
- * Compares the facts that a lane stores twice, and makes them agree. An entry's reference count, the subscriptions' marks and
- * their pending counts all say who needs it. Where they differ, the entry becomes pending for every subscription that may need it.
+ * Compares the values that a lane stores twice, and makes them agree. An entry's reference count, the subscriptions'
+ * marks and their pending counts all say who needs it. Where they differ, the entry becomes pending for every
+ * subscription that may need it.
  *
  * <p>Creating an audit reads all pages of the lane without keeping them, and changes nothing.
  */
@@ -46,15 +47,16 @@ public final class LaneAudit {
             sum += each.pendingCount();
             agrees[0] &= each.pendingCount() <= lane.waitingCount();
         }
-        lane.chunks.forEach(each -> agrees[0] &= !(each instanceof Chunk chunk) || agrees(lane, chunk, subscriptions));
+        lane.chunks.forEach(
+                each -> agrees[0] &= !(each instanceof LaneChunk chunk) || agrees(lane, chunk, subscriptions));
         return agrees[0] && lane.waitingCount() <= sum;
     }
 
-    static boolean agrees(Lane lane, Chunk chunk, List<LaneProgress> subscriptions) {
+    static boolean agrees(Lane lane, LaneChunk chunk, List<LaneProgress> subscriptions) {
         return new PendingCounts(lane, chunk, subscriptions).mismatches().isEmpty();
     }
 
-    private void count(ChunkSummary summary, Chunk chunk) {
+    private void count(ChunkSummary summary, LaneChunk chunk) {
         PendingCounts counts = new PendingCounts(lane, chunk, subscriptions);
         for (int i = 0; i < marked.length; i++) {
             marked[i] += counts.bySubscription[i];
@@ -106,7 +108,7 @@ public final class LaneAudit {
         return bytes == null || !bytes.countsAll() || bytes.agreesWith(bytesOfEntries, subscriptions);
     }
 
-    /** Makes all facts agree. The lane must not have changed since the audit. */
+    /** Makes all values agree. The lane must not have changed since the audit. */
     public void repair(Changes changes) {
         lane.restoreLiveCount(live);
         lane.restoreRetained(retained.retainedCount, retained.retainedBytes, retained.unmeasuredCount);
@@ -119,7 +121,7 @@ public final class LaneAudit {
             each.restorePendingCount(marked[i]);
         }
         for (long firstSequence : wrongChunks) {
-            Chunk chunk = lane.chunkWith(firstSequence);
+            LaneChunk chunk = lane.chunkWith(firstSequence);
             if (chunk != null) {
                 repair(chunk, lacking, changes);
             }
@@ -130,8 +132,10 @@ public final class LaneAudit {
         }
     }
 
-    /** No fact says which of the lacking subscriptions a surplus reference belongs to, so all of them get the entry. */
-    private void repair(Chunk chunk, List<LaneProgress> lacking, Changes changes) {
+    /**
+     * No value says which of the lacking subscriptions a surplus reference belongs to, so all of them get the entry.
+     */
+    private void repair(LaneChunk chunk, List<LaneProgress> lacking, Changes changes) {
         chunk.onChange();
         PendingCounts before = new PendingCounts(lane, chunk, subscriptions);
         BitSet surplus = new BitSet();

@@ -160,7 +160,7 @@ public final class LaneBytes {
         for (int left = atMost; left > 0; ) {
             long sequence = lane.nextLive(end);
             end = sequence < 0 ? lane.nextSequence() : sequence;
-            Chunk chunk = sequence < 0 ? null : lane.chunkWith(sequence);
+            LaneChunk chunk = sequence < 0 ? null : lane.chunkWith(sequence);
             if (chunk == null || !learnLengths(chunk, lengths)) {
                 return false;
             }
@@ -172,7 +172,7 @@ public final class LaneBytes {
     }
 
     /** Returns whether all uncounted waiting entries of a chunk have their lengths. */
-    private boolean learnLengths(Chunk chunk, LongUnaryOperator lengths) {
+    private boolean learnLengths(LaneChunk chunk, LongUnaryOperator lengths) {
         for (int i = chunk.ceilingIndex(end); i < chunk.count; i++) {
             if (chunk.lengthBytes(i) == 0 && isWaiting(chunk, i)) {
                 long length = chunk.sequenceAt(i) < lane.retainedFrom() ? lengths.applyAsLong(chunk.sequenceAt(i)) : 0;
@@ -185,12 +185,12 @@ public final class LaneBytes {
         return true;
     }
 
-    private boolean isWaiting(Chunk chunk, int i) {
+    private boolean isWaiting(LaneChunk chunk, int i) {
         return chunk.references(i) > (chunk.sequenceAt(i) < lane.retainedFrom() ? 0 : 1);
     }
 
     /** Adds the entries between two indexes to the totals. A subscription costs one step for each run of its pending entries. */
-    void addUp(Chunk chunk, int first, int last, List<LaneProgress> subscriptions) {
+    void addUp(LaneChunk chunk, int first, int last, List<LaneProgress> subscriptions) {
         long[] before = new long[chunk.count + 1];
         for (int i = first; i < chunk.count; i++) {
             before[i + 1] = before[i] + (i < last && isWaiting(chunk, i) ? chunk.lengthBytes(i) : 0);

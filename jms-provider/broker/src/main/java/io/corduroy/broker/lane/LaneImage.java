@@ -26,7 +26,7 @@ public final class LaneImage {
     private static final int BYTES_PER_RUN = 16;
 
     private final Lane lane;
-    private final List<LaneProgress> volatileNeeds;
+    private final List<LaneProgress> transientNeeds;
     private final int slotCount;
     /** In order: a page for each chunk in an older checkpoint, a frozen copy for the others. */
     private final List<ChunkSummary> chunks;
@@ -46,18 +46,18 @@ public final class LaneImage {
 
     private long onlyRetainedCount;
     private long onlyRetainedBytes;
-    private long onlyVolatileBytes;
+    private long onlyTransientBytes;
 
     /** A chunk that has no up-to-date page. */
     private static final class UnpagedChunk {
-        final Chunk original;
+        final LaneChunk original;
         final int changes;
         final boolean full;
 
         @Nullable
-        Page page;
+        LanePage page;
 
-        UnpagedChunk(Chunk original, boolean full) {
+        UnpagedChunk(LaneChunk original, boolean full) {
             this.original = original;
             this.changes = original.changes();
             this.full = full;
@@ -73,10 +73,10 @@ public final class LaneImage {
         ByteBuffer scratch(int bytes);
     }
 
-    LaneImage(Lane lane, List<LaneProgress> volatileNeeds, int slotCount, int chunks) {
+    LaneImage(Lane lane, List<LaneProgress> transientNeeds, int slotCount, int chunks) {
         this.slotCount = slotCount;
         this.lane = lane;
-        this.volatileNeeds = volatileNeeds;
+        this.transientNeeds = transientNeeds;
         this.chunks = new ArrayList<>(chunks);
         nextSequence = lane.nextSequence();
         retainedFrom = lane.retainedFrom();
@@ -88,12 +88,12 @@ public final class LaneImage {
         waitingBytes = bytes == null ? 0 : bytes.waiting();
     }
 
-    void add(Page page) {
+    void add(LanePage page) {
         chunks.add(page);
     }
 
-    void add(Chunk chunk, boolean full) {
-        Page page = chunk.page();
+    void add(LaneChunk chunk, boolean full) {
+        LanePage page = chunk.page();
         if (page != null) {
             chunks.add(page);
         } else {
@@ -105,7 +105,7 @@ public final class LaneImage {
     /** Adds the bytes that this lane references in each older checkpoint. */
     public void countKept(Map<Long, Long> bytesByGeneration) {
         for (ChunkSummary each : chunks) {
-            if (each instanceof Page page) {
+            if (each instanceof LanePage page) {
                 bytesByGeneration.merge(page.place.generation(), (long) page.place.lengthBytes(), Long::sum);
             }
         }
@@ -154,27 +154,27 @@ public final class LaneImage {
         newPlaces = new KeptEntry[emptied.isEmpty() ? 0 : chunks.size()];
         onlyRetainedCount = 0;
         onlyRetainedBytes = 0;
-        onlyVolatileBytes = 0;
+        onlyTransientBytes = 0;
         Iterator<UnpagedChunk> nextFresh = fresh.iterator();
         for (int i = 0; i < chunks.size(); i++) {
             ChunkSummary each = chunks.get(i);
-            if (each instanceof Page page) {
+            if (each instanceof LanePage page) {
                 KeptEntry place = page.place;
                 if (emptied.contains(place.generation())) {
                     place = sink.keep(place);
                     newPlaces[i] = place;
                 }
-                page.put(items.begin(true, Page.MAX_BYTES), place);
+                page.put(items.begin(true, LanePage.MAX_BYTES), place);
             } else {
-                write((Chunk) each, nextFresh.next(), sink, items);
+                write((LaneChunk) each, nextFresh.next(), sink, items);
             }
         }
     }
 
-    private void write(Chunk frozen, UnpagedChunk of, Sink sink, Items items) throws IOException {
+    private void write(LaneChunk frozen, UnpagedChunk of, Sink sink, Items items) throws IOException {
         of.page = null;
-        Chunk chunk = frozen.frozen();
-        boolean changed = dropVolatileNeeds(chunk);
+        LaneChunk chunk = frozen.frozen();
+        boolean changed = dropTransientNeeds(chunk);
         if (chunk.live == 0) {
             return;
         }
@@ -187,14 +187,14 @@ public final class LaneImage {
         chunk.tightenExpiration(retainedFrom);
         ByteBuffer bytes = items.scratch(ChunkCodec.maxBytes(chunk));
         ChunkCodec.put(bytes, chunk);
-        of.page = new Page(chunk, sink.keep(bytes.flip()));
-        of.page.put(items.begin(true, Page.MAX_BYTES), of.page.place);
+        of.page = new LanePage(chunk, sink.keep(bytes.flip()));
+        of.page.put(items.begin(true, LanePage.MAX_BYTES), of.page.place);
     }
 
     /** Returns whether the chunk changed. */
-    private boolean dropVolatileNeeds(Chunk chunk) {
+    private boolean dropTransientNeeds(LaneChunk chunk) {
         boolean any = false;
-        for (LaneProgress progress : volatileNeeds) {
+        for (LaneProgress progress : transientNeeds) {
             int from = chunk.ceilingIndex(progress.startSequence());
             for (int i = chunk.next(progress.slot(), from, false);
                     i < chunk.count;
@@ -203,7 +203,7 @@ public final class LaneImage {
                 chunk.release(i);
                 boolean onlyRetained = chunk.sequenceAt(i) >= retainedFrom && chunk.references(i) == 1;
                 if ((onlyRetained || chunk.references(i) == 0) && chunk.sequenceAt(i) < countedEnd) {
-                    onlyVolatileBytes += chunk.lengthBytes(i);
+                    onlyTransientBytes += chunk.lengthBytes(i);
                 }
                 if (onlyRetained) {
                     onlyRetainedCount++;
@@ -246,7 +246,7 @@ public final class LaneImage {
 
     /** The same, once the chunks are written. */
     public long waitingBytes() {
-        return waitingBytes - onlyVolatileBytes;
+        return waitingBytes - onlyTransientBytes;
     }
 
     /** Makes unchanged chunks evictable after the checkpoint has succeeded. */
@@ -254,7 +254,7 @@ public final class LaneImage {
         for (int i = 0; i < newPlaces.length; i++) {
             KeptEntry place = newPlaces[i];
             if (place != null) {
-                ((Page) chunks.get(i)).place = place;
+                ((LanePage) chunks.get(i)).place = place;
             }
         }
         for (int i = fresh.size() - 1; i >= 0; i--) { // the oldest is consumed next: evict it last

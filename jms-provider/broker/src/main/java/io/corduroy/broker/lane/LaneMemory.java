@@ -52,9 +52,9 @@ public final class LaneMemory {
 
     /** The same with the given thresholds, which the lanes and the state that holds them use. */
     public LaneMemory(long allowedBytes, int entriesPerChunk, Tuning tuning, Reader reader) {
-        if (Integer.bitCount(entriesPerChunk) != 1 || entriesPerChunk > Chunk.CAPACITY) {
+        if (Integer.bitCount(entriesPerChunk) != 1 || entriesPerChunk > LaneChunk.CAPACITY) {
             throw new IllegalArgumentException(
-                    "chunks of " + entriesPerChunk + " entries; allowed: powers of two up to " + Chunk.CAPACITY);
+                    "chunks of " + entriesPerChunk + " entries; allowed: powers of two up to " + LaneChunk.CAPACITY);
         }
         this.allowedBytes = allowedBytes;
         this.chunkShift = Integer.numberOfTrailingZeros(entriesPerChunk);
@@ -66,7 +66,7 @@ public final class LaneMemory {
 
     /** For lanes that are never paged. */
     public static LaneMemory unlimited() {
-        return new LaneMemory(UNBOUNDED, Chunk.CAPACITY, entry -> {
+        return new LaneMemory(UNBOUNDED, LaneChunk.CAPACITY, entry -> {
             throw new IOException("nothing was kept");
         });
     }
@@ -118,12 +118,12 @@ public final class LaneMemory {
         return usedBytes;
     }
 
-    void onFull(Chunk chunk) {
+    void onFull(LaneChunk chunk) {
         chunk.countedBytes = chunk.footprintBytes();
         usedBytes += chunk.countedBytes;
     }
 
-    void onGone(Chunk chunk) {
+    void onGone(LaneChunk chunk) {
         usedBytes -= chunk.countedBytes;
         chunk.countedBytes = 0;
     }
@@ -134,7 +134,7 @@ public final class LaneMemory {
     }
 
     /** Reads the chunk on a page. */
-    Chunk read(Page page) {
+    LaneChunk read(LanePage page) {
         reads++;
         try {
             return ChunkCodec.read(reader.read(page.place));
@@ -157,7 +157,7 @@ public final class LaneMemory {
     }
 
     /** Registers a chunk that is in memory and has a page as an eviction candidate. */
-    void onPaged(ChunkTable chunks, Chunk chunk) {
+    void onPaged(ChunkTable chunks, LaneChunk chunk) {
         if (allowedBytes != UNBOUNDED) {
             candidates.add(new Candidate(chunks, chunk.firstSequence));
         }

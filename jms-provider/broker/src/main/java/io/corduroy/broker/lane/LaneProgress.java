@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The progress of one subscription in one lane. Acknowledgments are durable. The taken state (in flight or otherwise
- * withheld) is volatile.
+ * withheld) is transient.
  *
  * <p>The bitmaps are stored in the lane's chunks, under the subscription's slot, and are dropped with them.
  */
@@ -85,7 +85,7 @@ public final class LaneProgress {
     }
 
     private void setAcknowledged(long sequence, boolean value) {
-        Chunk chunk = lane.chunkWith(sequence);
+        LaneChunk chunk = lane.chunkWith(sequence);
         if (chunk != null) {
             chunk.setAcknowledged(slot, chunk.indexOf(sequence), value);
         }
@@ -93,7 +93,7 @@ public final class LaneProgress {
 
     /** Whether an entry exists, is covered by the subscription and is not acknowledged. */
     public boolean isPending(long sequence) {
-        Chunk chunk = sequence < startSequence || replay.isUnmarked(sequence) ? null : lane.chunkWith(sequence);
+        LaneChunk chunk = sequence < startSequence || replay.isUnmarked(sequence) ? null : lane.chunkWith(sequence);
         if (chunk == null) {
             return false;
         }
@@ -103,13 +103,13 @@ public final class LaneProgress {
 
     /** Whether an entry is pending and taken. */
     public boolean isTaken(long sequence) {
-        Chunk chunk = lane.chunkWith(sequence);
+        LaneChunk chunk = lane.chunkWith(sequence);
         return chunk != null && chunk.marks.isTaken(slot, chunk.indexOf(sequence));
     }
 
     /** Takes a pending entry that is not taken. */
     public void take(long sequence) {
-        Chunk chunk = pendingChunk(sequence);
+        LaneChunk chunk = pendingChunk(sequence);
         int i = chunk.indexOf(sequence);
         if (chunk.marks.isTaken(slot, i)) {
             throw new IllegalStateException("entry " + sequence + " is taken twice");
@@ -131,7 +131,7 @@ public final class LaneProgress {
         if (!isPending(sequence) || !isTaken(sequence)) {
             return false;
         }
-        Chunk chunk = pendingChunk(sequence);
+        LaneChunk chunk = pendingChunk(sequence);
         chunk.marks.setTaken(slot, chunk.indexOf(sequence), false);
         takenCount--;
         addBytes(sequence, 0, -1);
@@ -145,7 +145,7 @@ public final class LaneProgress {
      * @return the position of its batch if that was the last reference, else {@link Lane#NONE}
      */
     public long acknowledge(long sequence) {
-        Chunk chunk = pendingChunk(sequence);
+        LaneChunk chunk = pendingChunk(sequence);
         int i = chunk.indexOf(sequence);
         boolean taken = chunk.marks.isTaken(slot, i);
         LaneBytes bytes = lane.bytes();
@@ -168,8 +168,8 @@ public final class LaneProgress {
         }
     }
 
-    private Chunk pendingChunk(long sequence) {
-        Chunk chunk = lane.chunkWith(sequence);
+    private LaneChunk pendingChunk(long sequence) {
+        LaneChunk chunk = lane.chunkWith(sequence);
         if (chunk == null || !isPending(sequence)) {
             throw new IllegalStateException("entry " + sequence + " is not pending");
         }
@@ -222,10 +222,10 @@ public final class LaneProgress {
         for (ChunkSummary each = lane.chunks.ceiling(sequence);
                 each != null && Math.max(sequence, each.firstSequence) < end;
                 each = lane.chunks.ceiling(each.endSequence)) {
-            if (each instanceof Page page && page.isFinished(slot)) {
+            if (each instanceof LanePage page && page.isFinished(slot)) {
                 continue;
             }
-            Chunk chunk = lane.chunks.load(each);
+            LaneChunk chunk = lane.chunks.load(each);
             int i = chunk.next(slot, chunk.ceilingIndex(sequence), untaken);
             if (i < chunk.count) {
                 return chunk.sequenceAt(i);
@@ -285,7 +285,10 @@ public final class LaneProgress {
         return redeliveredBelow;
     }
 
-    /** Entries below may have been returned without a delivery count; volatile. The dispatch mark covers them after a crash. */
+    /**
+     * Entries below may have been returned without a delivery count; transient. The dispatch mark covers them after a
+     * crash.
+     */
     public long flaggedBelow() {
         return flagged == null ? allFlaggedBelow : Math.max(allFlaggedBelow, flagged.end(0));
     }
@@ -365,7 +368,7 @@ public final class LaneProgress {
     }
 
     /** The entries of a chunk, live or not, that the subscription covers and that have or lack the mark of an acknowledgment. */
-    BitSet markedIn(Chunk chunk, boolean acknowledged) {
+    BitSet markedIn(LaneChunk chunk, boolean acknowledged) {
         BitSet found = BitSet.valueOf(chunk.marks.acknowledgedWords(slot));
         if (!acknowledged) {
             found.flip(0, chunk.count);
@@ -378,7 +381,7 @@ public final class LaneProgress {
     }
 
     /** For a {@link LaneAudit}: removes a mark that may be wrong, and leaves the entry's references as they are. */
-    void restorePending(Chunk chunk, int i) {
+    void restorePending(LaneChunk chunk, int i) {
         chunk.setAcknowledged(slot, i, false);
         onPendingAgain(chunk.sequenceAt(i));
         doubtUpTo(chunk.sequenceAt(i));
@@ -390,7 +393,7 @@ public final class LaneProgress {
         redeliveredBelow = Math.max(redeliveredBelow, doubtedBelow);
     }
 
-    /** How many entries {@link #unacknowledge} has restored; volatile. */
+    /** How many entries {@link #unacknowledge} has restored; transient. */
     public long rewoundCount() {
         return rewoundCount;
     }
@@ -416,7 +419,7 @@ public final class LaneProgress {
         return replay.end() - replay.next();
     }
 
-    /** Stops or resumes dispatch while the record that starts a replay is not yet applied; volatile. */
+    /** Stops or resumes dispatch while the record that starts a replay is not yet applied; transient. */
     public void suspend(boolean value) {
         suspended = value;
     }
@@ -466,7 +469,7 @@ public final class LaneProgress {
     public long[] takenSequences() {
         LongStream.Builder found = LongStream.builder();
         lane.chunks.forEach(each -> {
-            if (each instanceof Chunk chunk && chunk.hasTaken()) {
+            if (each instanceof LaneChunk chunk && chunk.hasTaken()) {
                 IntStream.range(0, chunk.count)
                         .mapToLong(chunk::sequenceAt)
                         .filter(this::isTaken)

@@ -11,7 +11,7 @@ final class LaneSearch {
         return nextOutside(lane, from, Lane.NONE);
     }
 
-    static int runLength(Chunk chunk, long sequence) {
+    static int runLength(LaneChunk chunk, long sequence) {
         int first = chunk.indexOf(sequence);
         int i = chunk.references(first) > 0 ? chunk.runEnd(first) : first + 1;
         while (i < chunk.count
@@ -27,7 +27,7 @@ final class LaneSearch {
     static long nextOutside(Lane lane, long from, long position) {
         ChunkTable chunks = lane.chunks;
         for (ChunkSummary each = chunks.ceiling(from); each != null; each = chunks.ceiling(each.endSequence)) {
-            Chunk chunk = chunks.load(each);
+            LaneChunk chunk = chunks.load(each);
             int i = chunk.ceilingIndex(from);
             while (i < chunk.count) {
                 if (chunk.references(i) == 0) {
@@ -46,7 +46,7 @@ final class LaneSearch {
         ChunkTable chunks = lane.chunks;
         for (ChunkSummary each = chunks.ceiling(from); each != null; each = chunks.ceiling(each.endSequence)) {
             if (each.lowestExpirationMs <= nowMs) {
-                Chunk chunk = chunks.load(each);
+                LaneChunk chunk = chunks.load(each);
                 int i = chunk.nextExpired(chunk.ceilingIndex(from), nowMs, lane.retainedFrom());
                 if (i >= 0) {
                     return chunk.sequenceAt(i);
@@ -65,7 +65,7 @@ final class LaneSearch {
                 return each.firstSequence;
             }
             if (!each.isOutside(lowPosition, highPosition)) {
-                Chunk chunk = chunks.load(each);
+                LaneChunk chunk = chunks.load(each);
                 chunk.tightenBounds();
                 for (int i = chunk.ceilingIndex(fromSequence); i < chunk.count; i++) {
                     long position = chunk.position(i);
@@ -94,7 +94,7 @@ final class LaneSearch {
         if (next == null) {
             return -1;
         }
-        Chunk chunk = lane.chunks.peek(next);
+        LaneChunk chunk = lane.chunks.peek(next);
         for (int i = chunk.ceilingIndex(fromSequence); i < chunk.count; i++) {
             if (chunk.references(i) > 0 && chunk.lengthBytes(i) > 0) {
                 visitor.visit(chunk.position(i), chunk.lengthBytes(i));
@@ -108,7 +108,7 @@ final class LaneSearch {
             if (each.live == 0 || visitor.visit(each.lowestPosition, each.highestPosition, each.live)) {
                 return;
             }
-            Chunk chunk = chunks.peek(each);
+            LaneChunk chunk = chunks.peek(each);
             for (int i = 0; i < chunk.count; i++) {
                 if (chunk.references(i) > 0) {
                     visitor.visit(chunk.position(i), chunk.position(i), 1);

@@ -14,7 +14,7 @@ public final class MisreadChunks {
     private MisreadChunks() {}
 
     /** Gives a chunk that is about to be written all slots of its destination, if 0.7.0 could otherwise misread it. */
-    static void prevent(Chunk chunk, int slotCount) {
+    static void prevent(LaneChunk chunk, int slotCount) {
         if (mayAffect(chunk.marks.slots())) {
             chunk.marks.growTo(slotCount);
         }
@@ -34,7 +34,7 @@ public final class MisreadChunks {
     public static long[] flag(Lane lane, List<LaneProgress> subscriptions, Lane.EntryVisitor visitor) {
         long[] counts = new long[subscriptions.size()];
         lane.chunks.forEach(each -> {
-            Chunk chunk = lane.chunks.peek(each);
+            LaneChunk chunk = lane.chunks.peek(each);
             BitSet excluded = excludedBy070(chunk);
             BitSet hidden = new BitSet();
             for (int i = 0; i < counts.length && !excluded.isEmpty(); i++) {
@@ -52,7 +52,7 @@ public final class MisreadChunks {
         return counts;
     }
 
-    private static BitSet excludedBy070(Chunk chunk) {
+    private static BitSet excludedBy070(LaneChunk chunk) {
         BitSet excluded = new BitSet();
         for (int i = 0; i < chunk.count && mayAffect(chunk.storedSlots); i++) {
             excluded.set(i, chunk.references(i) > 0 && 2 * chunk.references(i) < chunk.storedSlots);

@@ -12,7 +12,7 @@ final class PageCheck {
     }
 
     /** Whether a chunk agrees with its summary, and its reference counts with its marks. */
-    boolean passes(Page page, Chunk chunk) {
+    boolean passes(LanePage page, LaneChunk chunk) {
         boolean agrees = page.describes(chunk) && LaneAudit.agrees(lane, chunk, owner.progressIn(lane));
         hasFailed |= !agrees;
         return agrees;

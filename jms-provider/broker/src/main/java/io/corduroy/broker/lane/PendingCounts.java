@@ -9,7 +9,7 @@ import java.util.List;
  * second time. Bitmaps are added 64 entries at a time, so counting costs about as much as decoding the chunk.
  */
 final class PendingCounts {
-    private final Chunk chunk;
+    private final LaneChunk chunk;
     private final long retainedFrom;
     /** The binary digits of the counts, lowest first. */
     private final List<BitSet> digits = new ArrayList<>();
@@ -17,7 +17,7 @@ final class PendingCounts {
     /** How many entries are pending for each subscription, in their order. */
     final int[] bySubscription;
 
-    PendingCounts(Lane lane, Chunk chunk, List<LaneProgress> subscriptions) {
+    PendingCounts(Lane lane, LaneChunk chunk, List<LaneProgress> subscriptions) {
         this.chunk = chunk;
         retainedFrom = lane.retainedFrom();
         bySubscription = new int[subscriptions.size()];

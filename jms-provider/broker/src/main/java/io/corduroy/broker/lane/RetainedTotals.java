@@ -45,7 +45,7 @@ final class RetainedTotals {
     }
 
     void measure(Lane lane, long sequence, long lengthBytes) {
-        Chunk chunk = lane.isRetained(sequence) ? lane.chunkWith(sequence) : null;
+        LaneChunk chunk = lane.isRetained(sequence) ? lane.chunkWith(sequence) : null;
         if (chunk == null) {
             return;
         }

@@ -13,7 +13,7 @@ public final class ReverseSearch {
         if (sequence >= lower.endSequence) {
             return lower.endSequence - 1;
         }
-        Chunk chunk = lane.chunks.load(lower);
+        LaneChunk chunk = lane.chunks.load(lower);
         return chunk.sequenceAt(chunk.ceilingIndex(sequence) - 1);
     }
 

@@ -3,8 +3,8 @@ package io.corduroy.broker.limit;
 import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.limit.MemoryPool.Admits;
-import io.corduroy.broker.state.Footprint.Usage;
-import io.corduroy.broker.state.Footprint;
+import io.corduroy.broker.state.HeapFootprint;
+import io.corduroy.broker.state.HeapFootprint.Usage;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.broker.state.kafka.ProducerStates;
@@ -40,9 +40,9 @@ public final class MemoryLimits {
 
     private final int partition;
     private final PartitionState state;
-    private final Footprint footprint;
+    private final HeapFootprint footprint;
     private final LongSupplier nowMs;
-    private final Map<Limit, MemoryPool> pools = new EnumMap<>(Limit.class);
+    private final Map<StateLimit, MemoryPool> pools = new EnumMap<>(StateLimit.class);
     private final List<MemoryPool> all;
 
     /** Cached by destination until the next measurement. */
@@ -61,9 +61,9 @@ public final class MemoryLimits {
             int partition, long memoryBytes, PartitionState state, Supplier<Usage> sessions, LongSupplier nowMs) {
         this.partition = partition;
         this.state = state;
-        this.footprint = new Footprint(state);
+        this.footprint = new HeapFootprint(state);
         this.nowMs = nowMs;
-        for (Limit limit : Limit.values()) {
+        for (StateLimit limit : StateLimit.values()) {
             Supplier<Usage> measurement = switch (limit) {
                 case DESTINATIONS -> footprint::destinations;
                 case SESSIONS -> sessions;
@@ -86,7 +86,7 @@ public final class MemoryLimits {
     public static List<String> reachedBy(int partition, long memoryBytes, PartitionState state) {
         MemoryLimits limits = new MemoryLimits(partition, memoryBytes, state, Usage::new, () -> 0);
         List<String> reached = new ArrayList<>();
-        for (Limit limit : List.of(Limit.DESTINATIONS, Limit.MESSAGE_INDEX, Limit.DELAYED)) {
+        for (StateLimit limit : List.of(StateLimit.DESTINATIONS, StateLimit.MESSAGE_INDEX, StateLimit.DELAYED)) {
             Admits admits = limits.pool(limit).admits(0);
             if (admits != Admits.ALL) {
                 reached.add(limits.textOf(limit, admits));
@@ -102,26 +102,26 @@ public final class MemoryLimits {
 
     /** Recomputes the limits for a new heap share. */
     public void resize(long memoryBytes) {
-        for (Limit limit : Limit.values()) {
+        for (StateLimit limit : StateLimit.values()) {
             pool(limit).setLimitBytes(limit.bytesOf(memoryBytes));
         }
     }
 
     /** A destination or subscription; temporary ones and those that an operator creates may use the reserve. */
     public @Nullable String admitDestination(long bytes, boolean mayUseReserve) {
-        return admit(Limit.DESTINATIONS, bytes, mayUseReserve);
+        return admit(StateLimit.DESTINATIONS, bytes, mayUseReserve);
     }
 
     /** A producer or consumer of a connection that already has {@code openCount} open. */
     public @Nullable String admitEndpoint(long bytes, int openCount) {
-        return admit(Limit.SESSIONS, bytes, openCount < SMALL);
+        return admit(StateLimit.SESSIONS, bytes, openCount < SMALL);
     }
 
     /** A chunk of a large message. */
     public @Nullable String admitChunk(int chunk) {
         return admit(
-                Limit.MESSAGE_INDEX,
-                Footprint.BODY_CHUNK_BYTES + (chunk == 0 ? Footprint.LARGE_MESSAGE_BYTES : 0),
+                StateLimit.MESSAGE_INDEX,
+                HeapFootprint.BODY_CHUNK_BYTES + (chunk == 0 ? HeapFootprint.LARGE_MESSAGE_BYTES : 0),
                 false);
     }
 
@@ -144,22 +144,23 @@ public final class MemoryLimits {
             refusal = refusal == null ? admitToLane(wildcard, laneNumber, mayUseReserve) : refusal;
         }
         if (refusal == null && send.deliveryDelayMs() > 0) {
-            refusal = admit(Limit.DELAYED, ENTRY_BYTES, mayUseReserve || destination.scheduledCount() < SMALL);
+            refusal = admit(StateLimit.DELAYED, ENTRY_BYTES, mayUseReserve || destination.scheduledCount() < SMALL);
         }
         return refusal == null && send.transaction() != 0 ? admitToTransaction(sendsBefore, hasDuplicateId) : refusal;
     }
 
     /** How many duplicate IDs fit. Further ones displace the oldest. */
     public int duplicateIdCount() {
-        return (int) Math.min(Integer.MAX_VALUE, pool(Limit.DUPLICATE_IDS).limitBytes() / Footprint.DUPLICATE_ID_BYTES);
+        return (int) Math.min(
+                Integer.MAX_VALUE, pool(StateLimit.DUPLICATE_IDS).limitBytes() / HeapFootprint.DUPLICATE_ID_BYTES);
     }
 
     /** A batch of messages for one lane. */
     public @Nullable String admitBatch(Destination destination, int laneNumber, int count) {
         String refusal = admitToLane(destination, laneNumber, false);
         if (refusal == null) {
-            pool(Limit.UNPAGED_BACKLOGS).expect((count - 1L) * ENTRY_BYTES);
-            MemoryPool index = pool(Limit.MESSAGE_INDEX);
+            pool(StateLimit.UNPAGED_BACKLOGS).expect((count - 1L) * ENTRY_BYTES);
+            MemoryPool index = pool(StateLimit.MESSAGE_INDEX);
             index.charge((count - 1L) * ENTRY_BYTES);
             index.expect(
                     (count - 1L) * (ENTRY_BYTES + destination.subscriptions().size() / 4));
@@ -172,21 +173,22 @@ public final class MemoryLimits {
 
     /** A join, a range of offsets or pending group offsets of a Kafka transaction. */
     public @Nullable String admitToKafkaTransaction(long bytes, boolean mayUseReserve) {
-        return admit(Limit.TRANSACTIONS, bytes, mayUseReserve);
+        return admit(StateLimit.TRANSACTIONS, bytes, mayUseReserve);
     }
 
     private @Nullable String admitToLane(Destination destination, int number, boolean mayUseReserve) {
         Lane lane = destination.laneIfPresent(number);
-        if (lane == null && Footprint.laneCount(destination) > 0) { // the first one was charged with the destination
-            String refusal = admit(Limit.DESTINATIONS, 0, true);
+        if (lane == null
+                && HeapFootprint.laneCount(destination) > 0) { // the first one was charged with the destination
+            String refusal = admit(StateLimit.DESTINATIONS, 0, true);
             if (refusal != null) {
                 return refusal;
             }
-            pool(Limit.DESTINATIONS).expect(Footprint.laneBytes(destination));
+            pool(StateLimit.DESTINATIONS).expect(HeapFootprint.laneBytes(destination));
         }
         long depth = lane == null ? 0 : lane.waitingCount();
         boolean small = mayUseReserve || depth < SMALL;
-        boolean transientLane = number >= LaneRange.FIRST_VOLATILE;
+        boolean transientLane = number >= LaneRange.FIRST_TRANSIENT;
         String refusal = transientLane || !destination.isQueue() ? unpagedRefusal(destination, number, small) : null;
         if (refusal != null) {
             return refusal;
@@ -195,12 +197,12 @@ public final class MemoryLimits {
         long bytes = (depth == 0 ? CHUNK_BYTES : ENTRY_BYTES)
                 + destination.subscriptions().size() / 4L;
         if (transientLane) {
-            pool(Limit.UNPAGED_BACKLOGS).charge(ENTRY_BYTES);
+            pool(StateLimit.UNPAGED_BACKLOGS).charge(ENTRY_BYTES);
         } else {
-            refusal = admit(Limit.MESSAGE_INDEX, ENTRY_BYTES, small);
-            pool(Limit.MESSAGE_INDEX).expect(refusal == null ? bytes : 0);
+            refusal = admit(StateLimit.MESSAGE_INDEX, ENTRY_BYTES, small);
+            pool(StateLimit.MESSAGE_INDEX).expect(refusal == null ? bytes : 0);
         }
-        pool(Limit.UNPAGED_BACKLOGS).expect(transientLane || !destination.isQueue() ? bytes : 0);
+        pool(StateLimit.UNPAGED_BACKLOGS).expect(transientLane || !destination.isQueue() ? bytes : 0);
         return refusal;
     }
 
@@ -209,14 +211,14 @@ public final class MemoryLimits {
      * growing first, and each further one leaves half of the remainder to the others.
      */
     private @Nullable String unpagedRefusal(Destination destination, int number, boolean mayUseReserve) {
-        MemoryPool pool = pool(Limit.UNPAGED_BACKLOGS);
+        MemoryPool pool = pool(StateLimit.UNPAGED_BACKLOGS);
         long now = nowMs.getAsLong();
         Admits admits = pool.admits(now);
         if (admits == Admits.ALL || (admits == Admits.SMALL_USERS && mayUseReserve)) {
             return null;
         }
-        boolean transientLane = number >= LaneRange.FIRST_VOLATILE;
-        long ownBytes = unpagedBytes.computeIfAbsent(destination, Footprint::unpagedBytes);
+        boolean transientLane = number >= LaneRange.FIRST_TRANSIENT;
+        long ownBytes = unpagedBytes.computeIfAbsent(destination, HeapFootprint::unpagedBytes);
         if (ownBytes < pool.limitBytes() - pool.usedBytes() || (ownBytes == 0 && !transientLane)) {
             return null;
         }
@@ -225,7 +227,7 @@ public final class MemoryLimits {
             return progress == null ? 0 : progress.pendingCount();
         });
         String refusal = destination.name() + " takes " + (ownBytes >> 10) + " KiB" + slowest + "; "
-                + textOf(Limit.UNPAGED_BACKLOGS, admits);
+                + textOf(StateLimit.UNPAGED_BACKLOGS, admits);
         if (backlogWarnings.allows(destination.id(), now)) {
             LOG.warn("rejecting sends to one destination: {}", refusal);
         }
@@ -233,11 +235,11 @@ public final class MemoryLimits {
     }
 
     private @Nullable String admitToTransaction(long sendsBefore, boolean hasDuplicateId) {
-        long bytes = Footprint.sendBytes(hasDuplicateId) + (sendsBefore == 0 ? Footprint.TRANSACTION_BYTES : 0);
-        return admit(Limit.TRANSACTIONS, bytes, sendsBefore < SMALL);
+        long bytes = HeapFootprint.sendBytes(hasDuplicateId) + (sendsBefore == 0 ? HeapFootprint.TRANSACTION_BYTES : 0);
+        return admit(StateLimit.TRANSACTIONS, bytes, sendsBefore < SMALL);
     }
 
-    private @Nullable String admit(Limit limit, long bytes, boolean mayUseReserve) {
+    private @Nullable String admit(StateLimit limit, long bytes, boolean mayUseReserve) {
         MemoryPool pool = pool(limit);
         long now = nowMs.getAsLong();
         Admits admits = pool.admits(now);
@@ -253,7 +255,7 @@ public final class MemoryLimits {
         return refusal;
     }
 
-    private String textOf(Limit limit, Admits admits) {
+    private String textOf(StateLimit limit, Admits admits) {
         MemoryPool pool = pool(limit);
         return "partition " + partition + " has reached its memory limit for " + limit.subject + " ("
                 + (pool.usedBytes() >> 10) + " of " + (pool.limitBytes() >> 10) + " KiB used"
@@ -261,7 +263,7 @@ public final class MemoryLimits {
                 + ", or give the broker more heap (-Xmx, node.partition-memory)";
     }
 
-    private MemoryPool pool(Limit limit) {
+    private MemoryPool pool(StateLimit limit) {
         return Objects.requireNonNull(pools.get(limit));
     }
 

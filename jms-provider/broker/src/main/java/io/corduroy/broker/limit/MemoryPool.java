@@ -1,6 +1,6 @@
 package io.corduroy.broker.limit;
 
-import io.corduroy.broker.state.Footprint.Usage;
+import io.corduroy.broker.state.HeapFootprint.Usage;
 import java.util.function.Supplier;
 
 /**

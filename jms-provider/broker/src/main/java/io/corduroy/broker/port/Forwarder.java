@@ -18,7 +18,7 @@ public interface Forwarder {
     void forward(DestinationName outbox, DestinationName target, Consumer<Optional<String>> whenEnded);
 
     /** If a queue no longer extends to the partition, moves its messages from there to its current partitions. */
-    void checkShare(DestinationName queue, int partition, Consumer<Optional<String>> whenEnded);
+    void checkQueuePartition(DestinationName queue, int partition, Consumer<Optional<String>> whenEnded);
 
     /**
      * Reads a destination's settings from its home partition, and cancels any repartitioning or deletion in progress.
@@ -32,7 +32,7 @@ public interface Forwarder {
             DestinationName name, int partition, boolean create, Consumer<Optional<Map<String, String>>> whenEnded);
 
     /** Reads the statistics of the fullest queue partition; empty if the queue is missing or did not respond. */
-    void readFullestShare(DestinationName queue, Consumer<Optional<Map<String, String>>> whenEnded);
+    void readFullestQueuePartition(DestinationName queue, Consumer<Optional<Map<String, String>>> whenEnded);
 
     /** Makes one call of an operation to a partition, which may be the caller. */
     void call(int partition, OperationCall call, Map<String, String> arguments, Consumer<Reply> whenEnded);
@@ -47,7 +47,7 @@ public interface Forwarder {
     void unsubscribe(AdminRequest deletion, int partition, String ticket, Consumer<Reply> whenEnded);
 
     /** Creates the missing queue or stream partitions of a destination. */
-    void openShares(DestinationName name, Consumer<Reply> whenEnded);
+    void openQueuePartitions(DestinationName name, Consumer<Reply> whenEnded);
 
     /**
      * The response to a request.

@@ -30,7 +30,7 @@ public final class MessageLog {
     }
 
     /** The next task that brings an applied batch into the cache: a read from the disk, or its decoding. */
-    public static ReadTask read(PartitionLog log, long position, int readAheadBytes, Effects shell) {
+    public static ReadTask read(PartitionLog log, long position, int readAheadBytes, PartitionEffects shell) {
         RecordBatch stored = log.peek(position);
         return stored == null || !KafkaBatchRecord.isIn(stored)
                 ? log.read(position, readAheadBytes)

@@ -4,7 +4,7 @@ import io.corduroy.broker.record.ClusterLevel;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 
-/** What the parts of a partition read from its replica. {@code Replication} documents the other methods. */
+/** What the parts of a partition read from its replica. {@code ReplicationStatus} documents the other methods. */
 public interface ReplicaView {
 
     long commitPosition();

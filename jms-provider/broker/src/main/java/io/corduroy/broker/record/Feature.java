@@ -29,7 +29,7 @@ public enum Feature {
     /** Compact state of Kafka clients. */
     PACKED_KAFKA_STATE(4),
     /** Opening without waiting for the disk. */
-    PROMISED_NUMBERS(4),
+    EARLY_NUMBERS(4),
     /** Keeping the resend IDs of users apart. */
     RESENDS_BY_USER(6),
     /** The size of delayed messages in a checkpoint. */

@@ -2,7 +2,7 @@ package io.corduroy.broker.record;
 
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSettings;
-import io.corduroy.protocol.ShareLayout;
+import io.corduroy.protocol.QueueLayout;
 import io.corduroy.protocol.routing.TopicPattern;
 
 /** Which destinations can be deleted for being idle. */
@@ -16,6 +16,6 @@ public final class IdleSettings {
                 && !name.isOutbox()
                 && !TopicPattern.isWildcardTopic(name)
                 && (name.kind().isQueue() ? settings.partitions() == 1 : !settings.stream())
-                && (settings.layout().isEmpty() || settings.layout().equals(ShareLayout.HASHED));
+                && (settings.layout().isEmpty() || settings.layout().equals(QueueLayout.HASHED));
     }
 }

@@ -102,7 +102,7 @@ public final class MessageRecord {
         int extras = (send.timeToLiveMs() > 0 ? TIME_TO_LIVE : 0)
                 | (send.deliveryDelayMs() > 0 ? DELIVERY_DELAY : 0)
                 | (send.groupId().isEmpty() ? 0 : GROUP)
-                | (send.pieces() > 0 ? CHUNKS : 0)
+                | (send.chunks() > 0 ? CHUNKS : 0)
                 | (send.hasOrigin() ? FORWARDED : 0)
                 | (hasDuplicateId ? DUPLICATE_ID : 0);
         out.put((byte) RecordType.MESSAGE);
@@ -137,7 +137,7 @@ public final class MessageRecord {
             out.put(group);
         }
         if ((extras & CHUNKS) != 0) {
-            Varints.put(out, send.pieces());
+            Varints.put(out, send.chunks());
         }
         if ((extras & FORWARDED) != 0) {
             MessageIdentity identity = send.origin().identity().orElseThrow();
@@ -289,7 +289,7 @@ public final class MessageRecord {
     }
 
     /** The number of chunks of a large message; 0 for any other. */
-    public int pieces() {
+    public int chunks() {
         return chunks;
     }
 

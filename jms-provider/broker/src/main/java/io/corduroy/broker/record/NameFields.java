@@ -15,16 +15,17 @@ public final class NameFields {
 
     @SuppressWarnings("EnumOrdinal") // the ordinal is the stored value
     public static void put(ByteBuffer out, DestinationName name) {
-        Varints.put(out, name.kind().ordinal() | (name.share() == 0 ? 0 : DestinationName.SHARE_FLAG));
+        Varints.put(
+                out, name.kind().ordinal() | (name.queuePartition() == 0 ? 0 : DestinationName.QUEUE_PARTITION_FLAG));
         Varints.putString(out, name.name());
-        if (name.share() != 0) {
-            Varints.put(out, name.share());
+        if (name.queuePartition() != 0) {
+            Varints.put(out, name.queuePartition());
         }
     }
 
     public static DestinationName get(ByteBuffer in) {
         int encoded = Varints.getInt(in);
-        int kind = encoded & ~DestinationName.SHARE_FLAG;
+        int kind = encoded & ~DestinationName.QUEUE_PARTITION_FLAG;
         if (kind >= KINDS.length) {
             throw new MalformedRecordException("unknown destination kind " + encoded);
         }

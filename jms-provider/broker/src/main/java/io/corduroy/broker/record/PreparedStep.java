@@ -17,7 +17,12 @@ import java.util.TreeMap;
  * @param destinationId ID of the queue or stream partition when the step was prepared, 0 if it did not exist
  */
 public record PreparedStep(
-        Key key, int home, DestinationName share, int destinationId, String verb, Map<String, String> arguments) {
+        Key key,
+        int home,
+        DestinationName queuePartition,
+        int destinationId,
+        String verb,
+        Map<String, String> arguments) {
 
     /** Identifies a step in the whole cluster. */
     public record Key(String operation, int step) implements Comparable<Key> {
@@ -52,10 +57,13 @@ public record PreparedStep(
     public ByteBuffer prepared() {
         ByteBuffer out = DecidedOperation.begin(
                 RecordType.STEP_PREPARED,
-                key.operation.length() + share.name().length() + verb.length() + SettingsText.characters(arguments));
+                key.operation.length()
+                        + queuePartition.name().length()
+                        + verb.length()
+                        + SettingsText.characters(arguments));
         key.put(out);
         Varints.put(out, home);
-        NameFields.put(out, share);
+        NameFields.put(out, queuePartition);
         Varints.put(out, destinationId);
         Varints.putString(out, verb);
         SettingsText.put(out, arguments);
@@ -74,7 +82,7 @@ public record PreparedStep(
     }
 
     /** Whether the step deletes or creates the queue or stream partition, which blocks all use of it. */
-    public boolean blocksShare() {
+    public boolean blocksQueuePartition() {
         return is(AdminVerb.QUEUE_DELETE) || is(AdminVerb.TOPIC_DELETE) || is(AdminVerb.QUEUE_CREATE);
     }
 
@@ -85,7 +93,7 @@ public record PreparedStep(
                     && subscription.name().equals(arguments.get(AdminArgument.SUBSCRIPTION.key()))
                     && subscription.clientId().equals(arguments.getOrDefault(AdminArgument.CLIENT_ID.key(), ""));
         }
-        return blocksShare() || is(AdminVerb.QUEUE_REWIND);
+        return blocksQueuePartition() || is(AdminVerb.QUEUE_REWIND);
     }
 
     private boolean is(AdminVerb other) {

@@ -4,7 +4,7 @@ package io.corduroy.broker.record;
 public final class RecordType {
     public static final int MESSAGE = 1;
     /** A chunk of a large message. */
-    public static final int PIECE = 2;
+    public static final int CHUNK = 2;
 
     public static final int PARTITION_CREATED = 3;
     public static final int EPOCH_STARTED = 4;
@@ -34,7 +34,7 @@ public final class RecordType {
     /** Fences an unknown transaction: it can never commit here. */
     public static final int TRANSACTION_DENIED = 26;
     /** Discards the chunks of an abandoned large message. */
-    public static final int PIECES_DROPPED = 27;
+    public static final int CHUNKS_DROPPED = 27;
     /** Advances the start of retention, like a Kafka log start offset: older messages can no longer be replayed. */
     public static final int RETENTION_ADVANCED = 28;
     /** The earlier name of {@link #RETENTION_ADVANCED}. */
@@ -46,7 +46,7 @@ public final class RecordType {
     public static final int BRANCH_DECIDED = 31;
     public static final int BRANCH_FORGOTTEN = 32;
     /** Ends redelivery delays. */
-    public static final int RESTED = 33;
+    public static final int REDELIVERY_DUE = 33;
 
     // Cluster level 2
     public static final int LEVEL_RAISED = 34;

@@ -74,16 +74,16 @@ public final class RecordWriter {
         return out.flip();
     }
 
-    /** A PIECE record without the chunk's bytes. */
-    public ByteBuffer pieceHead(long producer, long sequence, int chunk) {
-        ByteBuffer out = room(PieceRecord.MAX_HEAD_BYTES);
-        PieceRecord.putHead(out, producer, sequence, chunk);
+    /** A CHUNK record without the chunk's bytes. */
+    public ByteBuffer chunkHead(long producer, long sequence, int chunk) {
+        ByteBuffer out = room(BodyChunkRecord.MAX_HEAD_BYTES);
+        BodyChunkRecord.putHead(out, producer, sequence, chunk);
         return out.flip();
     }
 
     /** Discards the chunks of an abandoned send. */
-    public ByteBuffer piecesDropped(long producer, long sequence) {
-        return numbers(RecordType.PIECES_DROPPED, producer, sequence);
+    public ByteBuffer chunksDropped(long producer, long sequence) {
+        return numbers(RecordType.CHUNKS_DROPPED, producer, sequence);
     }
 
     public ByteBuffer partitionCreated(long logId) {
@@ -297,8 +297,8 @@ public final class RecordWriter {
     }
 
     /** Ends the redelivery delay of messages that are due at or before the given time. */
-    public ByteBuffer rested(int subscription, long timeMs, List<LaneRange> ranges) {
-        return ranges(RecordType.RESTED, subscription, timeMs, ranges);
+    public ByteBuffer redeliveryDue(int subscription, long timeMs, List<LaneRange> ranges) {
+        return ranges(RecordType.REDELIVERY_DUE, subscription, timeMs, ranges);
     }
 
     /** Discards unacknowledged messages. */

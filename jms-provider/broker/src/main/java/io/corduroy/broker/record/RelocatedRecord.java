@@ -12,7 +12,7 @@ public final class RelocatedRecord {
     /** A send of an undecided transaction: transaction, 0, index among its sends. */
     public static final int PENDING_SEND = 1;
     /** A chunk of a large message: producer, chunk, sequence of the send. */
-    public static final int PIECE = 2;
+    public static final int CHUNK = 2;
     /** A delayed message: destination, lane, previous {@link #address}. */
     public static final int SCHEDULED = 3;
 
@@ -20,7 +20,7 @@ public final class RelocatedRecord {
     public static final int COPY = 4;
 
     /** Only in the transient log, a chunk of the next {@link #COPY}: its length, its number, 0. */
-    public static final int COPIED_PIECE = 5;
+    public static final int COPIED_CHUNK = 5;
 
     /** Maximum header length. */
     public static final int MAX_HEAD_BYTES = 1 + 5 * Varints.MAX_BYTES;

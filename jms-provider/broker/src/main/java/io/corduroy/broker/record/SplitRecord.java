@@ -3,7 +3,7 @@ package io.corduroy.broker.record;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSettings;
 import io.corduroy.protocol.MetadataImage;
-import io.corduroy.protocol.ShareLayout;
+import io.corduroy.protocol.QueueLayout;
 import io.corduroy.protocol.routing.TopicPattern;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -35,11 +35,11 @@ public record SplitRecord(int partition, int count, long position) {
     /** Whether this partition keeps the messages of a destination, or of one of its queue or stream partitions. */
     public boolean keepsMessages(DestinationName name, DestinationSettings settings) {
         if (TopicPattern.of(name).isPresent()) {
-            return partition == ShareLayout.GATHERING_PARTITION;
+            return partition == QueueLayout.GATHERING_PARTITION;
         }
-        List<Integer> layout = ShareLayout.partitionsIn(settings.layout());
-        return name.share() < layout.size()
-                ? layout.get(name.share()) == partition
+        List<Integer> layout = QueueLayout.partitionsIn(settings.layout());
+        return name.queuePartition() < layout.size()
+                ? layout.get(name.queuePartition()) == partition
                 : isHomeOf(name) && !name.isOutbox();
     }
 
@@ -50,6 +50,6 @@ public record SplitRecord(int partition, int count, long position) {
 
     /** A home keeps the ID and the layout in any case. Outboxes are empty, and are created again under other names. */
     public boolean keepsEntry(DestinationName name, DestinationSettings settings) {
-        return keepsSubscriptions(name, settings) || (name.share() == 0 && isHomeOf(name) && !name.isOutbox());
+        return keepsSubscriptions(name, settings) || (name.queuePartition() == 0 && isHomeOf(name) && !name.isOutbox());
     }
 }

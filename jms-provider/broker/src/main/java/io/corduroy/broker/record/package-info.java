@@ -6,12 +6,12 @@
  *
  * <pre>
  *  1 MESSAGE               flags:1  destination:v  producer:v  sequence:v  timestamp:z (minus the batch's)
- *                          [transaction:v] [extras:v [timeToLive:v] [deliveryDelay:v] [group:s] [pieces:v]]
+ *                          [transaction:v] [extras:v [timeToLive:v] [deliveryDelay:v] [group:s] [chunks:v]]
  *                          message bytes to the end
  *                          flags: bits 0-3 priority, 4 persistent, 5 has transaction, 6 has extras,
  *                                 7 may have been delivered in an earlier epoch that did not store it
  *                          extras: bit 0 time to live, 1 delivery delay, 2 group, 3 chunk count, 4 has a duplicate ID
- *  2 PIECE                 producer:v  sequence:v (of the MESSAGE that follows)  piece:v (0, 1, 2 …)  bytes to the end
+ *  2 CHUNK                 producer:v  sequence:v (of the MESSAGE that follows)  chunk:v (0, 1, 2 …)  bytes to the end
  *  3 PARTITION_CREATED     logId:8
  *  4 EPOCH_STARTED         epoch:v
  *  5 CLIENT_ATTACHED       instance:8 8  resumable:v  clientId:s
@@ -30,17 +30,17 @@
  * 18 MOVED                 reason:v (0 command, 1 delivery limit, 2 expired, 3 overflow)  subscription:v  kind:v  name:s  ranges
  * 19 REMOVED               subscription:v  reason:v  ranges
  * 20 TRANSACTION_BEGUN     transaction:v  client:v  session:v  number:v
- * 21 TRANSACTION_PREPARED  transaction:v  decider:v (0 this partition)  others:v { partition:v } (if it coordinates)
+ * 21 TRANSACTION_PREPARED  transaction:v  coordinator:v (0 this partition)  others:v { partition:v } (if it coordinates)
  * 22 TRANSACTION_COMMITTED transaction:v
  * 23 TRANSACTION_ABORTED   transaction:v
  * 24 RELOCATED             holder:v  owner:v  part:v  item:v  baseShift:z (ms, added to the batch's base timestamp)
- *                          a MESSAGE or PIECE record to the end, unchanged
+ *                          a MESSAGE or CHUNK record to the end, unchanged
  *                          holder: 0 entry (destination, lane, sequence), 1 pending send (transaction, 0, index),
  *                          2 chunk (producer, index, sequence),
  *                          3 delayed (destination, lane, previous position + record index)
  * 25 TRANSACTIONS_FORGOTTEN count:v { transaction:v } (commits that all participants have acknowledged)
  * 26 TRANSACTION_DENIED    instance:8 8  session:v  number:v (never to be committed here)
- * 27 PIECES_DROPPED        producer:v  sequence:v
+ * 27 CHUNKS_DROPPED        producer:v  sequence:v
  * 28 RETENTION_ADVANCED    destination:v  count:v { lane:v  sequence:v } (retention now starts there; alias LET_GO)
  * 29 MEASURED              destination:v  count:v { lane:v  sequence:v  length:v } (lengths of retained entries)
  * 30 BRANCH_PREPARED       transaction:v  time:v (ms since 1970)  others:v { partition:v }  branch
@@ -67,7 +67,7 @@
  * 62 SUBSCRIPTION_OWNER    clientId:s  name:s  user:s (of a durable subscription, unless it has one)
  * 70 BATCH_APPENDED        see BatchRecord; its MESSAGE records follow in the same batch, with a producer number that no session has
  * 71 GROUP_GENERATION, 72 GROUP_OFFSETS, 73 GROUP_OFFSETS_DELETED, 74 GROUP_DELETED  see GroupRecord
- * 75 GROUP_OWNER           group:s  owner:8 (level 4, as is the next; see UserShares)
+ * 75 GROUP_OWNER           group:s  owner:8 (level 4, as is the next; see UserQuotas)
  * 76 DUPLICATE_ID_LIMIT    count:v
  * 79 GROUP_MEMBERS         see GroupRecord and ConsumerMember (level 5)
  * 80 REPLAY_STARTED        subscription:v  kind:v (0 rewind, 2 and 3 fork)  target:v  selector:s  count:v { lane:v  from:v }
@@ -86,7 +86,7 @@
  * 104 DELIVERY_COUNTED     subscription:v  transaction:v  ranges (level 3; once per message and transaction)
  * 106 OPERATION_DECIDED    id:s  lock:s  plan:s (level 3, as are the next three; see DecidedOperation)
  * 107 OPERATION_ENDED      id:s (an empty ID changes nothing)
- * 108 STEP_PREPARED        operation:s  step:v  home:v  kind:v name:s [share:v]  destination:v  verb:s  settings (its arguments)
+ * 108 STEP_PREPARED        operation:s  step:v  home:v  kind:v name:s [queuePartition:v]  destination:v  verb:s  settings (its arguments)
  * 109 STEP_RELEASED        operation:s  step:v
  * 110 DISCARDED            destination:v  ranges (level 3; removes entries from retention and from every subscription)
  * 113 COMPACTED            destination:v  compactedTo:v  bytes:v  time:v  tombstonesBelow:v  tombstonesSince:v (level 3; see CompactionMark)

@@ -1,6 +1,6 @@
 package io.corduroy.broker.replay;
 
-import io.corduroy.broker.index.Span;
+import io.corduroy.broker.index.BatchSpan;
 import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.log.RecordBatch;
 import io.corduroy.log.SegmentInfo;
@@ -14,7 +14,7 @@ final class LogScan implements Runnable {
     static final long MAX_BYTES = 1L << 30;
 
     private final LogWork work;
-    private final ArrayDeque<Span> spans;
+    private final ArrayDeque<BatchSpan> spans;
     private final Visitor visitor;
     private final Consumer<Boolean> whenDone;
     private long position;
@@ -26,10 +26,10 @@ final class LogScan implements Runnable {
     }
 
     /** @param whenDone receives whether the scan finished within the limit */
-    LogScan(LogWork work, List<Span> spans, Visitor visitor, Consumer<Boolean> whenDone) {
+    LogScan(LogWork work, List<BatchSpan> spans, Visitor visitor, Consumer<Boolean> whenDone) {
         this.work = work;
         this.spans = new ArrayDeque<>(spans.stream()
-                .sorted(Comparator.comparingLong(Span::firstPosition))
+                .sorted(Comparator.comparingLong(BatchSpan::firstPosition))
                 .toList());
         this.visitor = visitor;
         this.whenDone = whenDone;

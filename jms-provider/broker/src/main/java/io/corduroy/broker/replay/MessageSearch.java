@@ -1,8 +1,8 @@
 package io.corduroy.broker.replay;
 
+import io.corduroy.broker.index.BatchSpan;
 import io.corduroy.broker.index.LaneEntry;
 import io.corduroy.broker.index.RemovedEntries;
-import io.corduroy.broker.index.Span;
 import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.record.MessageRecord;
 import io.corduroy.broker.record.RecordType;
@@ -64,7 +64,7 @@ final class MessageSearch {
                 work.state.traceIndex().ofMessage(id),
                 () -> scan(
                         beyondIndex && copies.isEmpty()
-                                ? List.of(isOfCore ? new Span(0, endPosition - 1) : unindexedFrom(0))
+                                ? List.of(isOfCore ? new BatchSpan(0, endPosition - 1) : unindexedFrom(0))
                                 : List.of(),
                         () -> searchLanes(among, endPosition, then)));
     }
@@ -78,12 +78,12 @@ final class MessageSearch {
     private void followRelocations(List<Destination> among, long scannedPosition, Runnable then) {
         long endPosition = work.log.appliedPosition();
         int known = copies.size();
-        List<Span> all = isOfCore && known > 0
-                ? List.of(new Span(0, endPosition - 1))
+        List<BatchSpan> all = isOfCore && known > 0
+                ? List.of(new BatchSpan(0, endPosition - 1))
                 : work.state.traceIndex().ofMessage(id);
-        List<Span> since = all.stream()
+        List<BatchSpan> since = all.stream()
                 .filter(span -> span.lastPosition() >= scannedPosition)
-                .map(span -> new Span(Math.max(span.firstPosition(), scannedPosition), span.lastPosition()))
+                .map(span -> new BatchSpan(Math.max(span.firstPosition(), scannedPosition), span.lastPosition()))
                 .toList();
         scan(since, () -> {
             if (copies.size() > known) {
@@ -95,15 +95,15 @@ final class MessageSearch {
     }
 
     /** The part of the log from a batch on that the index does not cover. */
-    Span unindexedFrom(long position) {
-        return new Span(position, work.state.traceIndex().zones().indexedFrom() - 1);
+    BatchSpan unindexedFrom(long position) {
+        return new BatchSpan(position, work.state.traceIndex().zones().indexedFrom() - 1);
     }
 
-    private void scan(List<Span> spans, Runnable then) {
+    private void scan(List<BatchSpan> spans, Runnable then) {
         scan(spans, this::visit, then);
     }
 
-    void scan(List<Span> spans, LogScan.Visitor visitor, Runnable then) {
+    void scan(List<BatchSpan> spans, LogScan.Visitor visitor, Runnable then) {
         work.later(new LogScan(work, spans, visitor, complete -> {
             truncated |= !complete;
             then.run();
@@ -147,7 +147,7 @@ final class MessageSearch {
                 search(cursors.remove());
             } else if (!destinations.isEmpty()) {
                 Destination next = destinations.remove();
-                IntStream.range(0, LaneRange.FIRST_VOLATILE)
+                IntStream.range(0, LaneRange.FIRST_TRANSIENT)
                         .filter(lane -> next.laneIfPresent(lane) != null)
                         .forEach(lane -> cursors.add(new LaneEntry(next.id(), lane, 0)));
             } else {

@@ -1,7 +1,7 @@
 package io.corduroy.broker.replay;
 
+import io.corduroy.broker.index.BatchSpan;
 import io.corduroy.broker.index.LaneEntry;
-import io.corduroy.broker.index.Span;
 import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.record.MessageRecord;
@@ -9,7 +9,7 @@ import io.corduroy.broker.record.MoveReason;
 import io.corduroy.broker.record.RecordType;
 import io.corduroy.broker.record.RelocatedRecord;
 import io.corduroy.broker.record.ReplayKind;
-import io.corduroy.broker.record.Settlement;
+import io.corduroy.broker.record.SettlementRecord;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.broker.state.destination.Subscription;
@@ -24,11 +24,11 @@ final class MessageTrace {
     private final LogWork work;
     private final PartitionState state;
 
-    private final Response response;
+    private final ReplayResponse response;
     private final MessageSearch search;
     private final TraceEvents events;
 
-    MessageTrace(LogWork work, String id, Response response) {
+    MessageTrace(LogWork work, String id, ReplayResponse response) {
         this.work = work;
         this.state = work.state;
 
@@ -71,7 +71,7 @@ final class MessageTrace {
             return;
         }
         search.copies.forEach(this::addStored);
-        List<Span> spans = new ArrayList<>(List.of(search.unindexedFrom(firstPosition())));
+        List<BatchSpan> spans = new ArrayList<>(List.of(search.unindexedFrom(firstPosition())));
         for (LaneEntry entry : search.entries) {
             subscriptionsOf(entry).stream()
                     .limit(TraceEvents.MAX_ROWS)
@@ -112,16 +112,17 @@ final class MessageTrace {
 
     private static String describe(MessageRecord message) {
         return "priority " + message.priority()
-                + (message.pieces() == 0 ? "" : ", " + message.pieces() + " chunks")
+                + (message.chunks() == 0 ? "" : ", " + message.chunks() + " chunks")
                 + (message.deliveryDelayMs() == 0 ? "" : ", due " + ReplayPoint.textOf(message.deliveryTimeMs()))
                 + (message.expirationMs() == 0 ? "" : ", expires " + ReplayPoint.textOf(message.expirationMs()));
     }
 
     private void visit(RecordBatch batch, int index, int type) {
-        if (!Settlement.isSettlement(type)) {
+        if (!SettlementRecord.isSettlement(type)) {
             return;
         }
-        Settlement record = Settlement.read(type, batch.record(index).position(1));
+        SettlementRecord record =
+                SettlementRecord.read(type, batch.record(index).position(1));
         Subscription subscription = state.subscription(record.subscription());
         for (LaneEntry entry : search.entries) {
             if (subscription != null
@@ -132,7 +133,7 @@ final class MessageTrace {
         }
     }
 
-    private TraceEvents.Event eventOf(int type, Settlement record) {
+    private TraceEvents.Event eventOf(int type, SettlementRecord record) {
         long argument = record.argument();
         return switch (type) {
             case RecordType.ACKNOWLEDGED ->
@@ -159,7 +160,7 @@ final class MessageTrace {
 
     private void readTransactions() {
         TransactionTrace transactions = new TransactionTrace(state, events);
-        List<Span> spans = new ArrayList<>(transactions.spans());
+        List<BatchSpan> spans = new ArrayList<>(transactions.spans());
         if (!events.transactions().isEmpty()) {
             spans.add(search.unindexedFrom(firstPosition()));
         }
@@ -182,7 +183,7 @@ final class MessageTrace {
         for (Subscription each : subscriptionsOf(entry)) {
             LaneProgress progress = each.lane(entry.lane());
             if (progress != null && progress.isPending(sequence)) {
-                String status = each.restsUntilMs(entry.lane(), sequence) != 0
+                String status = each.redeliveryDueMs(entry.lane(), sequence) != 0
                         ? "delayed"
                         : progress.isTaken(sequence) ? "in-flight" : "waiting";
                 events.add(status, "delivery count " + each.nextDeliveryCount(entry.lane(), sequence))
@@ -193,7 +194,7 @@ final class MessageTrace {
             events.add(
                             lane.isRetained(sequence) ? "retained" : "discarded",
                             destination.settings().stream()
-                                    ? "stream partition " + destination.name().share() + ", offset " + sequence
+                                    ? "stream partition " + destination.name().queuePartition() + ", offset " + sequence
                                     : "")
                     .on(destination);
         }

@@ -1,6 +1,6 @@
 package io.corduroy.broker.replay;
 
-import io.corduroy.broker.delivery.Consumers;
+import io.corduroy.broker.delivery.ConsumerList;
 import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.record.ReplayKind;
@@ -17,9 +17,9 @@ import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.PartitionSet;
+import io.corduroy.protocol.QueueLayout;
 import io.corduroy.protocol.ReplayPoint;
-import io.corduroy.protocol.ShareLayout;
-import io.corduroy.protocol.Spread;
 import io.corduroy.protocol.routing.VirtualQueue;
 import io.corduroy.selector.Selector;
 import io.corduroy.selector.SelectorException;
@@ -42,7 +42,7 @@ final class ReplayRequest {
     private final AdminRequest request;
     private final Subscription subscription;
     private final Destination source;
-    private final Response response;
+    private final ReplayResponse response;
     private final Optional<String> point;
     private final ReplayKind kind;
     private final String selectorText;
@@ -50,7 +50,11 @@ final class ReplayRequest {
     private @Nullable Selector selector;
 
     ReplayRequest(
-            LogWork work, ReplayRunner runner, AdminRequest request, Subscription subscription, Response response) {
+            LogWork work,
+            ReplayRunner runner,
+            AdminRequest request,
+            Subscription subscription,
+            ReplayResponse response) {
         this.work = work;
         this.state = work.state;
         this.runner = runner;
@@ -164,7 +168,7 @@ final class ReplayRequest {
         if (kind.isFork()) {
             return Optional.empty();
         }
-        Consumers consumers = work.dispatcher.of(subscription).consumers();
+        ConsumerList consumers = work.dispatcher.of(subscription).consumers();
         if (consumers.hasOpen() || consumers.hasHolder()) {
             return Optional.of(
                     subject()
@@ -188,7 +192,7 @@ final class ReplayRequest {
 
     private String subject() {
         return source.isQueue()
-                ? source.name().withShare(0).toString()
+                ? source.name().withQueuePartition(0).toString()
                 : "subscription \"" + subscription.spec().name() + '"';
     }
 
@@ -244,12 +248,15 @@ final class ReplayRequest {
             return null;
         }
         // Without a recorded layout, all queue partitions have number 0, and a log partition holds one of them.
-        for (int share = source.name().share(); share < Spread.MOST; share++) {
-            Destination found = state.destination(name.withShare(share));
+        for (int queuePartition = source.name().queuePartition();
+                queuePartition < PartitionSet.MOST;
+                queuePartition++) {
+            Destination found = state.destination(name.withQueuePartition(queuePartition));
             if (found != null) {
-                List<Integer> layout = ShareLayout.partitionsIn(
-                        ShareLayout.textIn(found.settings().toMap()));
-                if (layout.isEmpty() || (share < layout.size() && layout.get(share) == work.port.partition())) {
+                List<Integer> layout = QueueLayout.partitionsIn(
+                        QueueLayout.textIn(found.settings().toMap()));
+                if (layout.isEmpty()
+                        || (queuePartition < layout.size() && layout.get(queuePartition) == work.port.partition())) {
                     return found;
                 }
             }
@@ -275,7 +282,7 @@ final class ReplayRequest {
         if (kind.isFork()) {
             skipped.put(
                     "NON_PERSISTENT",
-                    IntStream.range(LaneRange.FIRST_VOLATILE, LaneRange.LANES)
+                    IntStream.range(LaneRange.FIRST_TRANSIENT, LaneRange.LANES)
                             .mapToObj(subscription::lane)
                             .filter(Objects::nonNull)
                             .mapToLong(LaneProgress::pendingCount)

@@ -27,17 +27,17 @@ public final class ReplayService {
     }
 
     /** Rewinds a subscription, or forks its queue. */
-    public void replay(AdminRequest request, Subscription subscription, Response response) {
+    public void replay(AdminRequest request, Subscription subscription, ReplayResponse response) {
         admit(response, counted -> new ReplayRequest(work, runner, request, subscription, counted).run());
     }
 
     /** Responds with the events of a message on this partition. */
-    public void trace(AdminRequest request, Response response) {
+    public void trace(AdminRequest request, ReplayResponse response) {
         String id = request.required(AdminArgument.MESSAGE_ID);
         admit(response, counted -> work.journal.whenApplied(new MessageTrace(work, id, counted)::start));
     }
 
-    private void admit(Response response, Consumer<Response> start) {
+    private void admit(ReplayResponse response, Consumer<ReplayResponse> start) {
         if (requests == MAX_REQUESTS) {
             response.failure()
                     .accept(
@@ -46,7 +46,7 @@ public final class ReplayService {
             return;
         }
         requests++;
-        start.accept(new Response(
+        start.accept(new ReplayResponse(
                 response.verb(),
                 response.rows().andThen(rows -> requests--),
                 response.failure().andThen((code, text) -> requests--)));

@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
 
 /** Resolves a {@link ReplayPoint} to the first sequence of each lane of a retaining destination. */
 final class StartSearch {
-    private static final int LANES = LaneRange.FIRST_VOLATILE;
+    private static final int LANES = LaneRange.FIRST_TRANSIENT;
     /** Lanes round arrival times up to this. */
     private static final int SECOND_MS = 1_000;
     /** A message gets the time of its batch, which may have been opened this much earlier. */
@@ -72,7 +72,8 @@ final class StartSearch {
             failure.accept(
                     ErrorCode.INVALID_ARGUMENT,
                     "offset " + offset + " is outside the retained range of partition "
-                            + destination.name().share() + " of " + destination.name() + ", " + start + " to " + end);
+                            + destination.name().queuePartition() + " of " + destination.name() + ", " + start + " to "
+                            + end);
         } else {
             Arrays.setAll(from, lane -> from[lane] < 0 ? -1 : offset);
             then.run();

@@ -1,11 +1,11 @@
 package io.corduroy.broker.replay;
 
-import io.corduroy.broker.index.Span;
+import io.corduroy.broker.index.BatchSpan;
 import io.corduroy.broker.record.BranchFields;
 import io.corduroy.broker.record.RecordType;
 import io.corduroy.broker.record.Varints;
 import io.corduroy.broker.state.PartitionState;
-import io.corduroy.broker.state.client.Client;
+import io.corduroy.broker.state.client.ClientState;
 import io.corduroy.log.RecordBatch;
 import io.corduroy.protocol.BranchId;
 import io.corduroy.protocol.BranchState;
@@ -32,7 +32,7 @@ final class TransactionTrace implements LogScan.Visitor {
         this.undecided = events.transactions();
     }
 
-    List<Span> spans() {
+    List<BatchSpan> spans() {
         return undecided.stream()
                 .flatMap(id -> state.traceIndex().ofTransaction(id).stream())
                 .toList();
@@ -83,7 +83,7 @@ final class TransactionTrace implements LogScan.Visitor {
         if (undecided.contains(id)) {
             long number = Varints.get(in);
             clients.put(id, number);
-            Client client = state.clients().get(number);
+            ClientState client = state.clients().get(number);
             owners.put(
                     id,
                     client == null

@@ -23,23 +23,23 @@ final class AddressIndex {
     /** The overhead of a window, in keys. */
     private static final int WINDOW_WEIGHT = 16;
 
-    private final Collection<Run> runs;
+    private final Collection<ScheduleRun> runs;
     private final long windowBytes;
     private final long maxWeight;
     private final Map<Long, Window> windows = new LinkedHashMap<>(16, 0.75f, true);
     private final @Nullable CachedPage[] pages = new CachedPage[Schedule.MAX_PAGES_PER_RUN];
     private long weight;
 
-    record Found(Run run, int index, DelayedMessage message) {}
+    record Found(ScheduleRun run, int index, DelayedMessage message) {}
 
-    private record CachedPage(Run run, int number, SchedulePage page) {}
+    private record CachedPage(ScheduleRun run, int number, SchedulePage page) {}
 
     private static final class Window {
-        final List<Run> runs = new ArrayList<>();
+        final List<ScheduleRun> runs = new ArrayList<>();
         long[] keys = {};
     }
 
-    AddressIndex(Collection<Run> runs, int runSize) {
+    AddressIndex(Collection<ScheduleRun> runs, int runSize) {
         this.runs = runs;
         this.windowBytes = 128L * runSize;
         this.maxWeight = 16L * runSize;
@@ -58,7 +58,7 @@ final class AddressIndex {
                 if (base + (key >>> OFFSET_SHIFT) >= endAddress) {
                     return null;
                 }
-                Run run = window.runs.get((int) ((key & ((1L << OFFSET_SHIFT) - 1)) >>> INDEX_BITS));
+                ScheduleRun run = window.runs.get((int) ((key & ((1L << OFFSET_SHIFT) - 1)) >>> INDEX_BITS));
                 int index = (int) (key & ((1 << INDEX_BITS) - 1));
                 if (run.contains(index)) {
                     return new Found(run, index, run.get(page(run, run.pageOf(index)), index));
@@ -68,7 +68,7 @@ final class AddressIndex {
         return null;
     }
 
-    private SchedulePage page(Run run, int number) {
+    private SchedulePage page(ScheduleRun run, int number) {
         CachedPage cached = pages[number % pages.length];
         if (cached == null || cached.run != run || cached.number != number) {
             cached = new CachedPage(run, number, run.page(number));
@@ -93,7 +93,7 @@ final class AddressIndex {
     private Window build(long base) {
         Window window = new Window();
         LongStream.Builder keys = LongStream.builder();
-        for (Run run : runs) {
+        for (ScheduleRun run : runs) {
             if (overlaps(run, base)) {
                 long number = window.runs.size();
                 window.runs.add(run);
@@ -109,13 +109,13 @@ final class AddressIndex {
         return window;
     }
 
-    private boolean overlaps(Run run, long base) {
+    private boolean overlaps(ScheduleRun run, long base) {
         return run.summary().lowestAddress() < base + windowBytes
                 && run.summary().highestAddress() >= base;
     }
 
     /** Drops the windows that a new or exhausted run overlaps. */
-    void invalidate(Run run) {
+    void invalidate(ScheduleRun run) {
         windows.keySet().removeIf(base -> overlaps(run, base));
         weight = windows.values().stream()
                 .mapToLong(window -> WINDOW_WEIGHT + (long) window.keys.length)

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param ordinal orders messages of the same due time; local to a replica
  * @param subscriptionsBelow durable subscriptions with lower numbers existed when it was sent
- * @param volatileAbove non-durable subscriptions with higher numbers existed when it was sent; 0 for none
+ * @param transientAbove non-durable subscriptions with higher numbers existed when it was sent; 0 for none
  * @param sender for noLocal subscriptions; null for a queue
  */
 public record DelayedMessage(
@@ -23,7 +23,7 @@ public record DelayedMessage(
         int lane,
         long expirationMs,
         int subscriptionsBelow,
-        int volatileAbove,
+        int transientAbove,
         @Nullable Sender sender) {
     static final Comparator<DelayedMessage> DELIVERY_ORDER =
             (a, b) -> a.dueMs != b.dueMs ? Long.compare(a.dueMs, b.dueMs) : Long.compare(a.ordinal, b.ordinal);
@@ -38,7 +38,7 @@ public record DelayedMessage(
 
     /** Whether a subscription existed when the message was sent (Jakarta Messaging 3.1, 7.9). */
     public boolean concerns(int subscription) {
-        return subscription > 0 ? subscription < subscriptionsBelow : subscription > volatileAbove;
+        return subscription > 0 ? subscription < subscriptionsBelow : subscription > transientAbove;
     }
 
     boolean isAfter(long otherDueMs, long otherOrdinal) {
@@ -56,7 +56,7 @@ public record DelayedMessage(
                 lane,
                 expirationMs,
                 subscriptionsBelow,
-                volatileAbove,
+                transientAbove,
                 sender);
     }
 }

@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 public final class DroppedMessages {
     private final Schedule schedule;
     private final Map<Integer, Rest> byDestination = new HashMap<>(); // for look-ups only
-    private final Set<Run> unvisited = new LinkedHashSet<>();
+    private final Set<ScheduleRun> unvisited = new LinkedHashSet<>();
 
     private static final class Rest {
         final Consumer<DelayedMessage> whenRemoved;
@@ -52,7 +52,7 @@ public final class DroppedMessages {
     /** Removes those of one run. */
     public void removeSome() {
         if (!isEmpty()) {
-            Run run = unvisited.iterator().next();
+            ScheduleRun run = unvisited.iterator().next();
             unvisited.remove(run);
             schedule.removeFrom(run, byDestination::containsKey, this::onRemoved);
         }

@@ -40,7 +40,7 @@ public final class Schedule {
     private final int runSize;
     private final LaneMemory.Reader reader;
     final TreeSet<DelayedMessage> buffer = new TreeSet<>(DelayedMessage.DELIVERY_ORDER);
-    final PriorityQueue<Run> runs = new PriorityQueue<>(Run.BY_HEAD);
+    final PriorityQueue<ScheduleRun> runs = new PriorityQueue<>(ScheduleRun.BY_HEAD);
     private final AddressIndex index;
     private final DroppedMessages dropped = new DroppedMessages(this);
     /** Built on first use. */
@@ -78,7 +78,7 @@ public final class Schedule {
             bufferByAddress.put(message.address(), message);
         }
         if (bufferBytes >= (long) runSize * BUFFERED_BYTES) {
-            addRun(Run.of(new ArrayList<>(buffer), pageSize, reader));
+            addRun(ScheduleRun.of(new ArrayList<>(buffer), pageSize, reader));
             buffer.clear();
             bufferByAddress = null;
             bufferBytes = 0;
@@ -91,7 +91,7 @@ public final class Schedule {
         return BUFFERED_BYTES + (sender == null ? 0 : sender.clientId().length());
     }
 
-    private void addRun(Run run) {
+    private void addRun(ScheduleRun run) {
         run.serial = addedRuns++;
         runs.add(run);
         unkeptBytes += run.unkeptBytes();
@@ -111,7 +111,7 @@ public final class Schedule {
 
     /** Removes the message that is due first; the schedule must not be empty. */
     public DelayedMessage removeFirst() {
-        Run run = runs.peek();
+        ScheduleRun run = runs.peek();
         if (run == null
                 || (!buffer.isEmpty() && DelayedMessage.DELIVERY_ORDER.compare(buffer.first(), run.head()) < 0)) {
             DelayedMessage first = buffer.first();
@@ -131,7 +131,7 @@ public final class Schedule {
         }
     }
 
-    private void remove(Run run, int at) {
+    private void remove(ScheduleRun run, int at) {
         if (at == run.headIndex()) {
             runs.remove(run);
             run.remove(at);
@@ -141,7 +141,7 @@ public final class Schedule {
         }
     }
 
-    private void requeue(Run run) {
+    private void requeue(ScheduleRun run) {
         if (run.isEmpty()) {
             unkeptBytes -= run.unkeptBytes();
             index.invalidate(run);
@@ -158,7 +158,7 @@ public final class Schedule {
     /** The same for several destinations. {@code idBits} has a bit for each of their IDs modulo 64. */
     public void removeAll(long idBits, IntPredicate ids, Consumer<DelayedMessage> removed) {
         removeFromBuffer(ids, removed);
-        for (Run run : new ArrayList<>(runs)) {
+        for (ScheduleRun run : new ArrayList<>(runs)) {
             if ((run.summary().destinations() & idBits) != 0) {
                 removeFrom(run, ids, removed);
             }
@@ -178,7 +178,7 @@ public final class Schedule {
         }
     }
 
-    void removeFrom(Run run, IntPredicate ids, Consumer<DelayedMessage> removed) {
+    void removeFrom(ScheduleRun run, IntPredicate ids, Consumer<DelayedMessage> removed) {
         if (runs.remove(run)) {
             run.forEach((message, at) -> {
                 if (ids.test(message.destination())) {
@@ -194,7 +194,7 @@ public final class Schedule {
     public boolean anyMatch(int destination, Predicate<DelayedMessage> test) {
         Predicate<DelayedMessage> wanted = message -> message.destination() == destination && test.test(message);
         boolean[] found = {buffer.stream().anyMatch(wanted)};
-        for (Run run : runs) {
+        for (ScheduleRun run : runs) {
             if (!found[0] && (run.summary().destinations() & (1L << destination)) != 0) {
                 run.forEach((message, at) -> found[0] |= wanted.test(message));
             }
@@ -224,7 +224,7 @@ public final class Schedule {
 
     /** The next message to become due is found without the index, whose windows are costly to build. */
     private AddressIndex.@Nullable Found firstInRuns(long fromAddress, long endAddress) {
-        Run run = runs.peek();
+        ScheduleRun run = runs.peek();
         if (run == null || fromAddress >= endAddress) {
             return null;
         }
@@ -268,8 +268,8 @@ public final class Schedule {
                 found.add(buffered);
             }
         }
-        for (Run run : new ArrayList<>(runs)) {
-            Run.Summary summary = run.summary();
+        for (ScheduleRun run : new ArrayList<>(runs)) {
+            ScheduleRun.Summary summary = run.summary();
             Set<Long> wanted = missing.subSet(summary.lowestAddress(), summary.highestAddress() + 1);
             int at = wanted.isEmpty() ? summary.size() : run.indexAfter(dueMs, -1);
             for (; at < summary.size() && !wanted.isEmpty(); at = run.remainingFrom(at + 1)) {
@@ -290,7 +290,7 @@ public final class Schedule {
     /** Visits the positions of the records, run by run. */
     public void visitNeeds(Lane.NeedVisitor needs) {
         buffer.forEach(message -> needs.visit(message.position(), message.position(), 1));
-        for (Run run : runs) { // an address lies within its batch, and so in the same segment
+        for (ScheduleRun run : runs) { // an address lies within its batch, and so in the same segment
             if (!needs.visit(run.summary().lowestAddress(), run.summary().highestAddress(), run.count())) {
                 run.forEach((message, at) -> needs.visit(message.position(), message.position(), 1));
             }
@@ -305,13 +305,13 @@ public final class Schedule {
     }
 
     void onKept() {
-        unkeptBytes = runs.stream().mapToLong(Run::unkeptBytes).sum();
+        unkeptBytes = runs.stream().mapToLong(ScheduleRun::unkeptBytes).sum();
     }
 
     /** Restores an item that {@link ScheduleImage#writeTo} wrote. */
     public void restore(boolean onPage, ByteBuffer in) {
         if (onPage) {
-            Run run = Run.read(in, reader);
+            ScheduleRun run = ScheduleRun.read(in, reader);
             nextOrdinal = Math.max(nextOrdinal, run.summary().highestOrdinal() + 1);
             addRun(run);
             return;

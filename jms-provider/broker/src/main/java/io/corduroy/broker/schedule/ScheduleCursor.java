@@ -20,7 +20,7 @@ public final class ScheduleCursor {
     private long knownRuns;
     private @Nullable DelayedMessage passed;
 
-    private record Head(Run run, int index, DelayedMessage message) {}
+    private record Head(ScheduleRun run, int index, DelayedMessage message) {}
 
     /** Skips the runs that have no message of the destination. The caller skips the other messages. */
     public ScheduleCursor(Schedule schedule, int destination) {
@@ -47,7 +47,7 @@ public final class ScheduleCursor {
     /** The next message; null at the end. */
     public @Nullable DelayedMessage peek() {
         if (knownRuns < schedule.addedRuns) {
-            for (Run run : schedule.runs) {
+            for (ScheduleRun run : schedule.runs) {
                 if (run.serial >= knownRuns && (run.summary().destinations() & destinations) != 0) {
                     offer(run, passed == null ? run.headIndex() : run.indexAfter(passed.dueMs(), passed.ordinal()));
                 }
@@ -77,7 +77,7 @@ public final class ScheduleCursor {
                 || (passed != null && !head.message.isAfter(passed.dueMs(), passed.ordinal()));
     }
 
-    private void offer(Run run, int index) {
+    private void offer(ScheduleRun run, int index) {
         if (index < run.summary().size()) {
             heads.add(new Head(run, index, index == run.headIndex() ? run.head() : run.at(index)));
         }

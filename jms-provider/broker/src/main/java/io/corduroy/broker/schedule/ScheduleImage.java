@@ -22,13 +22,13 @@ public final class ScheduleImage {
     private final LaneMemory.Reader reader;
 
     private static final class FrozenRun {
-        final Run original;
-        final Run copy;
+        final ScheduleRun original;
+        final ScheduleRun copy;
 
         @Nullable
         KeptEntry[] written = {};
 
-        FrozenRun(Run original) {
+        FrozenRun(ScheduleRun original) {
             this.original = original;
             this.copy = original.copy();
         }
@@ -48,7 +48,11 @@ public final class ScheduleImage {
     }
 
     ScheduleImage(
-            Schedule schedule, List<Run> runs, List<DelayedMessage> buffer, int pageSize, LaneMemory.Reader reader) {
+            Schedule schedule,
+            List<ScheduleRun> runs,
+            List<DelayedMessage> buffer,
+            int pageSize,
+            LaneMemory.Reader reader) {
         this.schedule = schedule;
         runs.forEach(run -> this.runs.add(new FrozenRun(run)));
         this.buffer = buffer;
@@ -58,12 +62,12 @@ public final class ScheduleImage {
 
     /** Visits all messages in delivery order. If any are paged out, call it on the partition's thread only. */
     public void forEach(Visitor visitor) throws IOException {
-        PriorityQueue<Run> merge = new PriorityQueue<>(Run.BY_HEAD);
+        PriorityQueue<ScheduleRun> merge = new PriorityQueue<>(ScheduleRun.BY_HEAD);
         runs.forEach(each -> merge.add(each.copy.copy()));
         if (!buffer.isEmpty()) {
-            merge.add(Run.of(buffer, pageSize, reader));
+            merge.add(ScheduleRun.of(buffer, pageSize, reader));
         }
-        for (Run run = merge.poll(); run != null; run = merge.poll()) {
+        for (ScheduleRun run = merge.poll(); run != null; run = merge.poll()) {
             visitor.visit(run.head());
             run.remove(run.headIndex());
             if (!run.isEmpty()) {
@@ -75,7 +79,7 @@ public final class ScheduleImage {
     /** Adds the bytes that this schedule references in each older checkpoint. */
     public void countKept(Map<Long, Long> bytesByGeneration) {
         for (FrozenRun each : runs) {
-            Run run = each.copy;
+            ScheduleRun run = each.copy;
             for (int number = run.firstPage();
                     run.isKept() && number < run.summary().pageCount();
                     number++) {
@@ -97,7 +101,7 @@ public final class ScheduleImage {
      */
     public void writeTo(Sink sink, Items items, Set<Long> emptied) throws IOException {
         for (FrozenRun each : runs) {
-            Run run = each.copy;
+            ScheduleRun run = each.copy;
             each.written = new KeptEntry[run.summary().pageCount()];
             for (int number = run.firstPage(); number < each.written.length; number++) {
                 KeptEntry place = run.isKept()

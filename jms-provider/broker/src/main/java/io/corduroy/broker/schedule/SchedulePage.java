@@ -33,7 +33,7 @@ final class SchedulePage {
     private static final int LANE = 6;
     private static final int EXPIRATION = 7;
     private static final int SUBSCRIPTIONS_BELOW = 8;
-    private static final int VOLATILE_ABOVE = 9;
+    private static final int TRANSIENT_ABOVE = 9;
     private static final int SENDER = 10;
     private static final int FIELDS = 11;
 
@@ -122,7 +122,7 @@ final class SchedulePage {
             2L * message.lane() + (expires ? 1 : 0),
             expires ? message.expirationMs() - message.dueMs() : 0,
             message.subscriptionsBelow(),
-            message.volatileAbove(),
+            message.transientAbove(),
             senders.getOrDefault(message.sender(), 0)
         };
     }
@@ -141,7 +141,7 @@ final class SchedulePage {
                 lane >>> 1,
                 (lane & 1) == 0 ? 0 : dueMs + field(row, EXPIRATION),
                 (int) field(row, SUBSCRIPTIONS_BELOW),
-                restored ? 0 : (int) field(row, VOLATILE_ABOVE),
+                restored ? 0 : (int) field(row, TRANSIENT_ABOVE),
                 sender((int) field(row, SENDER)));
     }
 

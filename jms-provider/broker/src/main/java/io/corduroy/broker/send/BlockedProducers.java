@@ -1,13 +1,13 @@
 package io.corduroy.broker.send;
 
 import io.corduroy.broker.attachment.AttachedClient;
-import io.corduroy.broker.destination.Arrival;
-import io.corduroy.broker.destination.Overflow;
-import io.corduroy.broker.destination.Quotas;
+import io.corduroy.broker.destination.AdmissionControl;
+import io.corduroy.broker.destination.ArrivalKind;
+import io.corduroy.broker.destination.ExceededLimit;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.limit.WarningRate;
 import io.corduroy.broker.state.destination.Destination;
-import io.corduroy.broker.state.destination.Load;
+import io.corduroy.broker.state.destination.MessageLoad;
 import io.corduroy.broker.state.destination.Recipients;
 import io.corduroy.broker.state.destination.Subscription;
 import io.corduroy.broker.tuning.Threshold;
@@ -52,7 +52,7 @@ final class BlockedProducers {
     private static final int MAX_EXCEEDED_LINES = 16;
 
     private final Journal journal;
-    private final Quotas quotas;
+    private final AdmissionControl quotas;
     private final WarningRate warnings = new WarningRate();
 
     /** The line that was checked longest ago comes first. */
@@ -132,21 +132,21 @@ final class BlockedProducers {
             return waitingBytes > 0 && nowMs >= leastSinceMs + STANDSTILL_MS;
         }
 
-        Load reserved() {
-            return new Load(called.size(), calledBytes);
+        MessageLoad reserved() {
+            return new MessageLoad(called.size(), calledBytes);
         }
     }
 
-    BlockedProducers(Journal journal, Quotas quotas) {
+    BlockedProducers(Journal journal, AdmissionControl quotas) {
         this.journal = journal;
         this.quotas = quotas;
     }
 
     /** The limit that keeps a producer from sending now, where those that wait come first; null if there is room. */
     @Nullable
-    Overflow overflow(ProducerProgress progress, Destination destination, int bytes, Recipients gets) {
+    ExceededLimit overflow(ProducerProgress progress, Destination destination, int bytes, Recipients gets) {
         progress.reportsBefore = Math.min(progress.reportsBefore, quotas.reportsAsked());
-        Overflow full = overflow(progress, destination, bytes, Load.NONE, gets);
+        ExceededLimit full = overflow(progress, destination, bytes, MessageLoad.NONE, gets);
         if (!lines.isEmpty()) {
             boolean called = false;
             for (Line line : linesOf(destination)) {
@@ -162,19 +162,20 @@ final class BlockedProducers {
         return full != null && full.blocks() && (once || journal.nowMs() >= progress.exceedsLimitsAtMs) ? null : full;
     }
 
-    private @Nullable Overflow overflow(
-            ProducerProgress progress, Destination destination, int bytes, Load ahead, Recipients gets) {
+    private @Nullable ExceededLimit overflow(
+            ProducerProgress progress, Destination destination, int bytes, MessageLoad ahead, Recipients gets) {
         return quotas.overflow(
-                destination, new Quotas.Request(Arrival.SEND, bytes, ahead, gets, progress.reportsBefore));
+                destination,
+                new AdmissionControl.Request(ArrivalKind.SEND, bytes, ahead, gets, progress.reportsBefore));
     }
 
-    private @Nullable Overflow behindOthers(
+    private @Nullable ExceededLimit behindOthers(
             ProducerProgress progress, Destination destination, int bytes, Recipients gets) {
         for (Line line : linesOf(destination)) {
             if (line.selective == null || gets.countFor(line.selective) > 0) {
                 // A large message that waits must not stop small ones while there is room for them.
-                Load ahead = line.reserved().plus(line.waiting.size(), (long) line.waiting.size() * bytes);
-                Overflow full = overflow(progress, destination, bytes, ahead, line.recipients);
+                MessageLoad ahead = line.reserved().plus(line.waiting.size(), (long) line.waiting.size() * bytes);
+                ExceededLimit full = overflow(progress, destination, bytes, ahead, line.recipients);
                 if (full != null && full.blocks()) {
                     return full;
                 }
@@ -208,7 +209,8 @@ final class BlockedProducers {
     }
 
     /** Skips a send, and the producer's later ones until its {@link AwaitRoom}. */
-    void block(AttachedClient client, ProducerProgress progress, Destination destination, int bytes, Overflow why) {
+    void block(
+            AttachedClient client, ProducerProgress progress, Destination destination, int bytes, ExceededLimit why) {
         end(progress.block);
         progress.block = new Block(progress, client.link, destination, bytes, why.selective());
         if (!why.provisional() && warnings.allows(destination.id(), journal.nowMs())) {
@@ -362,7 +364,7 @@ final class BlockedProducers {
         for (int left = journal.tuning().get(Threshold.BLOCKED_CALLS_PER_TURN);
                 left > 0 && !line.waiting.isEmpty();
                 left--) {
-            Overflow full = callIfRoom(line, line.waiting.iterator().next());
+            ExceededLimit full = callIfRoom(line, line.waiting.iterator().next());
             if (full != null) {
                 // The room for a large message may never come, as behind one that nobody takes.
                 if (!full.provisional()
@@ -377,10 +379,11 @@ final class BlockedProducers {
     }
 
     /** Calls a producer that has room or must fail. Otherwise returns the limit that keeps it waiting. */
-    private @Nullable Overflow callIfRoom(Line line, Block block) {
+    private @Nullable ExceededLimit callIfRoom(Line line, Block block) {
         if (block.link.isOpen() && !line.destination.isDeleted()) {
-            Overflow own = overflow(block.progress, line.destination, block.bytes, Load.NONE, line.recipients);
-            Overflow full = own != null
+            ExceededLimit own =
+                    overflow(block.progress, line.destination, block.bytes, MessageLoad.NONE, line.recipients);
+            ExceededLimit full = own != null
                     ? own
                     : overflow(block.progress, line.destination, block.bytes, line.reserved(), line.recipients);
             if (full != null && (own == null || own.blocks())) {

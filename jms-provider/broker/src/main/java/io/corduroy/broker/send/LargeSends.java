@@ -6,10 +6,10 @@ import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.limit.MemoryLimits;
 import io.corduroy.broker.port.LogKind;
 import io.corduroy.broker.port.PartitionSettings;
-import io.corduroy.broker.state.client.Producer;
+import io.corduroy.broker.state.client.ProducerSequences;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.frame.ClientFrame.Send;
-import io.corduroy.protocol.frame.ClientFrame.SendPiece;
+import io.corduroy.protocol.frame.ClientFrame.SendChunk;
 import io.corduroy.protocol.frame.ServerFrame;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,9 +38,9 @@ public final class LargeSends {
         this.clients = clients;
     }
 
-    void onChunk(AttachedClient client, ProducerProgress progress, SendPiece command) {
+    void onChunk(AttachedClient client, ProducerProgress progress, SendChunk command) {
         if (progress.refusalOf(command.sequence()) != null) {
-            reject(client, command, new Refusal(ErrorCode.INVALID_ARGUMENT, "an earlier chunk was refused"));
+            reject(client, command, new SendRefusal(ErrorCode.INVALID_ARGUMENT, "an earlier chunk was refused"));
             return;
         }
         if (command.sequence() <= progress.highestDecided) {
@@ -52,31 +52,32 @@ public final class LargeSends {
             drop(progress);
             body = null;
         }
-        Refusal refusal = refusal(client, body, command);
+        SendRefusal refusal = refusal(client, body, command);
         if (refusal != null) {
             refuse(progress, command.sequence(), refusal.code());
             reject(client, command, refusal);
-        } else if (body != null && command.piece() < body.chunks) {
-            journal.whenApplied(() -> confirm(progress, command.sequence(), command.piece()));
+        } else if (body != null && command.chunk() < body.chunks) {
+            journal.whenApplied(() -> confirm(progress, command.sequence(), command.chunk()));
         } else {
             append(progress, body, command);
         }
     }
 
     /** Handles a resent chunk whose message was already stored, rejected or lost in a restart. */
-    private void onChunkOfDecided(AttachedClient client, ProducerProgress progress, SendPiece command) {
+    private void onChunkOfDecided(AttachedClient client, ProducerProgress progress, SendChunk command) {
         boolean lost = command.sequence() <= progress.durableBefore && !progress.producer.has(command.sequence());
         if (lost) {
             reject(
                     client,
                     command,
-                    new Refusal(ErrorCode.RESOURCE_EXHAUSTED, "the preceding chunks were lost in a broker restart"));
+                    new SendRefusal(
+                            ErrorCode.RESOURCE_EXHAUSTED, "the preceding chunks were lost in a broker restart"));
         } else {
-            journal.whenApplied(() -> confirm(progress, command.sequence(), command.piece()));
+            journal.whenApplied(() -> confirm(progress, command.sequence(), command.chunk()));
         }
     }
 
-    private @Nullable Refusal refusal(AttachedClient client, @Nullable PartialBody body, SendPiece command) {
+    private @Nullable SendRefusal refusal(AttachedClient client, @Nullable PartialBody body, SendChunk command) {
         int length = command.bytes().remaining();
         int next = body == null ? 0 : body.chunks;
         long before = body == null ? 0 : body.bytes;
@@ -84,41 +85,41 @@ public final class LargeSends {
             return SendChecks.DISK_FULL;
         }
         if (body != null && (body.sequence != command.sequence() || body.persistent != command.persistent())) {
-            return new Refusal(
+            return new SendRefusal(
                     ErrorCode.INVALID_ARGUMENT,
-                    "chunk " + command.piece() + " of send " + command.sequence() + " arrived while send "
+                    "chunk " + command.chunk() + " of send " + command.sequence() + " arrived while send "
                             + body.sequence + " is in progress" + (body.persistent ? ", which is persistent" : ""));
         }
-        if (command.piece() > next || command.piece() < 0) {
-            return new Refusal(
+        if (command.chunk() > next || command.chunk() < 0) {
+            return new SendRefusal(
                     ErrorCode.INVALID_ARGUMENT,
-                    "chunk " + command.piece() + " of send " + command.sequence() + " arrived, expected chunk " + next);
+                    "chunk " + command.chunk() + " of send " + command.sequence() + " arrived, expected chunk " + next);
         }
-        if (command.piece() < next) {
+        if (command.chunk() < next) {
             return null; // a retry
         }
         if (length == 0 || length > config.maxMessageBytes()) {
-            return new Refusal(
+            return new SendRefusal(
                     ErrorCode.INVALID_ARGUMENT,
                     "a chunk has " + length + " bytes, allowed are 1 to " + config.maxMessageBytes());
         }
         if (body != null && body.lastChunkBytes < MIN_CHUNK_BYTES) {
-            return new Refusal(
+            return new SendRefusal(
                     ErrorCode.INVALID_ARGUMENT,
                     "chunk " + (next - 1) + " has " + body.lastChunkBytes + " bytes; only the last may have fewer than "
                             + MIN_CHUNK_BYTES);
         }
         // A forwarded body was accepted once; rejecting it under a lower limit would block its outbox.
         if (before + length > config.maxBodyBytes() && !client.instance.isInternal()) {
-            return new Refusal(
+            return new SendRefusal(
                     ErrorCode.MESSAGE_TOO_LARGE,
                     "the body has more than " + before + " bytes, the limit is " + config.maxBodyBytes());
         }
-        String noMemory = client.instance.isInternal() ? null : limits.admitChunk(command.piece());
-        return noMemory == null ? null : new Refusal(ErrorCode.RESOURCE_EXHAUSTED, noMemory);
+        String noMemory = client.instance.isInternal() ? null : limits.admitChunk(command.chunk());
+        return noMemory == null ? null : new SendRefusal(ErrorCode.RESOURCE_EXHAUSTED, noMemory);
     }
 
-    private void append(ProducerProgress progress, @Nullable PartialBody begun, SendPiece command) {
+    private void append(ProducerProgress progress, @Nullable PartialBody begun, SendChunk command) {
         journal.appendChunk(command);
         PartialBody body = begun == null ? new PartialBody(command.sequence(), command.persistent()) : begun;
         progress.openBody = body;
@@ -127,7 +128,7 @@ public final class LargeSends {
         body.lastChunkBytes = command.bytes().remaining();
     }
 
-    private void reject(AttachedClient client, SendPiece command, Refusal refusal) {
+    private void reject(AttachedClient client, SendChunk command, SendRefusal refusal) {
         client.link.send(new ServerFrame.SendRejected(
                 partition, command.producer(), command.sequence(), refusal.code(), refusal.text()));
     }
@@ -147,8 +148,8 @@ public final class LargeSends {
             return "a chunk of the message was rejected";
         }
         int there = body == null || body.sequence != send.sequence() ? 0 : body.chunks;
-        if (there != send.pieces()) {
-            return "the message has " + send.pieces() + " chunks, " + there + " of them arrived; send it again";
+        if (there != send.chunks()) {
+            return "the message has " + send.chunks() + " chunks, " + there + " of them arrived; send it again";
         }
         return body == null || body.persistent == send.persistent()
                 ? null
@@ -158,13 +159,13 @@ public final class LargeSends {
     /** The size of a message, including its chunks. */
     int bytesOf(ProducerProgress progress, Send send) {
         PartialBody body = progress.openBody;
-        long before = send.pieces() == 0 || body == null || body.sequence != send.sequence() ? 0 : body.bytes;
+        long before = send.chunks() == 0 || body == null || body.sequence != send.sequence() ? 0 : body.bytes;
         return (int) Math.min(Integer.MAX_VALUE, before + send.message().remaining());
     }
 
     /** The accepted message now owns its chunks. */
     void onAccepted(ProducerProgress progress, Send send) {
-        if (send.pieces() > 0) {
+        if (send.chunks() > 0) {
             progress.openBody = null;
         }
     }
@@ -203,10 +204,10 @@ public final class LargeSends {
     }
 
     private void send(ProducerProgress progress) {
-        Producer producer = progress.producer;
+        ProducerSequences producer = progress.producer;
         AttachedClient client = clients.find(producer.client().instance());
         if (client != null) {
-            client.link.send(new ServerFrame.PieceConfirmed(
+            client.link.send(new ServerFrame.ChunkConfirmed(
                     partition, producer.number(), progress.chunkSequence, progress.chunkToConfirm));
         }
         progress.chunkToConfirm = -1;

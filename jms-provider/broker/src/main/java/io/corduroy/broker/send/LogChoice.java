@@ -29,7 +29,7 @@ final class LogChoice {
         boolean durable = isStored(send, destination)
                 && (destination.isQueue()
                         || state.routes().any(destination, Destination::keepsPersistentMessages)
-                        || send.pieces() > 0
+                        || send.chunks() > 0
                         || send.transaction() != 0
                         || patternGroups.includes(send, destination)
                         || staysInLog(progress, destination, send.transaction()));
@@ -59,7 +59,7 @@ final class LogChoice {
     static int laneOf(Send send, Destination destination, LogKind log) {
         int lane = destination.durableLane(send.priority());
         if (log == LogKind.TRANSIENT) {
-            lane += send.persistent() ? LaneRange.FIRST_PERSISTENT_FOR_NOBODY : LaneRange.FIRST_VOLATILE;
+            lane += send.persistent() ? LaneRange.FIRST_PERSISTENT_FOR_NOBODY : LaneRange.FIRST_TRANSIENT;
         }
         return lane;
     }

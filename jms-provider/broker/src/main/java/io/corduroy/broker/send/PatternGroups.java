@@ -4,7 +4,7 @@ import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.ShareLayout;
+import io.corduroy.protocol.QueueLayout;
 import io.corduroy.protocol.frame.ClientFrame.Send;
 import io.corduroy.protocol.routing.TopicPattern;
 import java.util.HashSet;
@@ -70,8 +70,8 @@ final class PatternGroups {
     private int partitionOf(String pattern) {
         DestinationName name = new DestinationName(DestinationName.Kind.TOPIC, pattern);
         List<Integer> configured =
-                ShareLayout.partitionsIn(journal.configured(name).layout());
-        return configured.isEmpty() ? ShareLayout.GATHERING_PARTITION : configured.get(0);
+                QueueLayout.partitionsIn(journal.configured(name).layout());
+        return configured.isEmpty() ? QueueLayout.GATHERING_PARTITION : configured.get(0);
     }
 
     private static String remedy(Destination topic, int expected) {

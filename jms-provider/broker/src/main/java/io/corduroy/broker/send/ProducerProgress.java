@@ -2,18 +2,18 @@ package io.corduroy.broker.send;
 
 import io.corduroy.broker.collection.CountMap;
 import io.corduroy.broker.state.PartitionState;
-import io.corduroy.broker.state.client.Producer;
+import io.corduroy.broker.state.client.ProducerSequences;
 import io.corduroy.broker.state.message.LargeMessage;
 import io.corduroy.protocol.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The volatile state of a producer: the sends accepted or rejected in this epoch, and pending confirmations. */
+/** The transient state of a producer: the sends accepted or rejected in this epoch, and pending confirmations. */
 final class ProducerProgress {
-    private static final int REMEMBERED = Producer.MAX_UNCONFIRMED;
+    private static final int REMEMBERED = ProducerSequences.MAX_UNCONFIRMED;
 
-    final Producer producer;
+    final ProducerSequences producer;
     /** The last durable sequence when this object was created. */
     final long durableBefore;
 
@@ -53,13 +53,13 @@ final class ProducerProgress {
     long chunkSequence;
 
     /** Continues the body that an earlier epoch left unfinished, if {@code begun} is not null. */
-    ProducerProgress(Producer producer, @Nullable LargeMessage begun) {
+    ProducerProgress(ProducerSequences producer, @Nullable LargeMessage begun) {
         this.producer = producer;
         this.durableBefore = producer.lastSequence();
         this.highestDecided = durableBefore;
         if (begun != null) {
             PartialBody body = new PartialBody(begun.sequence(), true);
-            body.chunks = begun.pieces();
+            body.chunks = begun.chunks();
             body.bytes = begun.bodyBytes();
             openBody = body;
         }

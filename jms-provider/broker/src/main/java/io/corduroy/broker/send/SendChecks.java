@@ -1,8 +1,8 @@
 package io.corduroy.broker.send;
 
 import io.corduroy.broker.attachment.AttachedClient;
-import io.corduroy.broker.destination.Deletions;
-import io.corduroy.broker.destination.Overflow;
+import io.corduroy.broker.destination.DestinationDeleter;
+import io.corduroy.broker.destination.ExceededLimit;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.journal.PartitionContext;
 import io.corduroy.broker.port.LogKind;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * limits and memory. Between the two halves, a send is checked for being a duplicate.
  */
 final class SendChecks {
-    static final Refusal DISK_FULL = new Refusal(
+    static final SendRefusal DISK_FULL = new SendRefusal(
             ErrorCode.RESOURCE_EXHAUSTED,
             "the disk of the broker is full: consume messages, free space, or add a disk (without a data directory, raise"
                     + " node.memory); consumers are not affected. If it has space, the server's log names another I/O error");
@@ -28,13 +28,13 @@ final class SendChecks {
     private final PartitionSettings config;
     private final PartitionState state;
     private final Journal journal;
-    private final Deletions deletions;
+    private final DestinationDeleter deletions;
 
     /** The messages of a send or a batch. */
     interface Offer {
         /** What is wrong with it, by the rules of its own kind. */
         @Nullable
-        Refusal problem();
+        SendRefusal problem();
 
         int longestBytes();
 
@@ -43,35 +43,35 @@ final class SendChecks {
 
         /** The refusal for a destination that needs keys; null if every message has one. */
         @Nullable
-        Refusal missingKey();
+        SendRefusal missingKey();
     }
 
-    SendChecks(PartitionContext context, Deletions deletions) {
+    SendChecks(PartitionContext context, DestinationDeleter deletions) {
         this.config = context.config();
         this.state = context.state();
         this.journal = context.journal();
         this.deletions = deletions;
     }
 
-    static Refusal unknown(int destination) {
-        return new Refusal(
+    static SendRefusal unknown(int destination) {
+        return new SendRefusal(
                 ErrorCode.DESTINATION_UNKNOWN, "destination " + destination + " does not exist or was deleted");
     }
 
     /** Why a destination does not take an offer, however much room it has; null if it does. */
     @Nullable
-    Refusal refusal(AttachedClient client, Destination destination, Offer offer) {
+    SendRefusal refusal(AttachedClient client, Destination destination, Offer offer) {
         if (state.operations().blocks(destination.name())) {
-            return new Refusal(ErrorCode.RESOURCE_EXHAUSTED, destination.name() + OperationState.BLOCKED);
+            return new SendRefusal(ErrorCode.RESOURCE_EXHAUSTED, destination.name() + OperationState.BLOCKED);
         }
         if (!deletions.admit(destination)) {
             return unknown(destination.id());
         }
         Optional<String> denial = client.access.sendDenial(state, destination, journal.nowMs());
         if (denial.isPresent()) {
-            return new Refusal(ErrorCode.NOT_AUTHORIZED, denial.get());
+            return new SendRefusal(ErrorCode.NOT_AUTHORIZED, denial.get());
         }
-        Refusal problem = offer.problem();
+        SendRefusal problem = offer.problem();
         if (problem != null) {
             return problem;
         }
@@ -80,7 +80,7 @@ final class SendChecks {
                 ? Math.max(config.maxMessageBytes(), journal.maxRecordBytes() - PartitionSettings.RECORD_HEAD_BYTES)
                 : Math.min(config.maxMessageBytes(), config.maxBodyBytes());
         if (offer.longestBytes() > longest) {
-            return new Refusal(
+            return new SendRefusal(
                     ErrorCode.MESSAGE_TOO_LARGE,
                     "the message has " + offer.longestBytes() + " bytes, the limit is " + longest);
         }
@@ -94,11 +94,11 @@ final class SendChecks {
      * @param memory charges the memory limits, or says which is reached
      */
     @Nullable
-    Refusal noRoom(LogKind log, @Nullable Overflow overflow, Supplier<@Nullable String> memory) {
+    SendRefusal noRoom(LogKind log, @Nullable ExceededLimit overflow, Supplier<@Nullable String> memory) {
         if (journal.isFull(log)) {
             return DISK_FULL;
         }
         String text = overflow == null ? memory.get() : overflow.text();
-        return text == null ? null : new Refusal(ErrorCode.RESOURCE_EXHAUSTED, text);
+        return text == null ? null : new SendRefusal(ErrorCode.RESOURCE_EXHAUSTED, text);
     }
 }

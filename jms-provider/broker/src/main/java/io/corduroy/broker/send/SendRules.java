@@ -1,7 +1,7 @@
 package io.corduroy.broker.send;
 
 import io.corduroy.broker.attachment.AttachedClient;
-import io.corduroy.broker.destination.Placement;
+import io.corduroy.broker.destination.DestinationPlacement;
 import io.corduroy.broker.destination.WildcardTopics;
 import io.corduroy.broker.record.MessageRecord;
 import io.corduroy.broker.state.destination.Destination;
@@ -14,10 +14,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The rules for a producer's send, beyond those of {@link SendChecks}. */
 final class SendRules {
-    private final Placement placement;
+    private final DestinationPlacement placement;
     private final LargeSends large;
 
-    SendRules(Placement placement, LargeSends large) {
+    SendRules(DestinationPlacement placement, LargeSends large) {
         this.placement = placement;
         this.large = large;
     }
@@ -26,8 +26,8 @@ final class SendRules {
             AttachedClient client, ProducerProgress progress, Send send, SendKind kind, Destination destination) {
         return new SendChecks.Offer() {
             @Override
-            public @Nullable Refusal problem() {
-                Refusal misdirected = ofDestination(client, send, kind, destination);
+            public @Nullable SendRefusal problem() {
+                SendRefusal misdirected = ofDestination(client, send, kind, destination);
                 return misdirected == null ? ofMessage(client, progress, send) : misdirected;
             }
 
@@ -42,10 +42,10 @@ final class SendRules {
             }
 
             @Override
-            public @Nullable Refusal missingKey() {
+            public @Nullable SendRefusal missingKey() {
                 return MessageKey.of(EncodedMessage.of(send.message())).isPresent()
                         ? null
-                        : new Refusal(
+                        : new SendRefusal(
                                 ErrorCode.INVALID_ARGUMENT,
                                 destination.name()
                                         + " is compacted and accepts only messages with a key; set JMSXGroupID");
@@ -53,21 +53,22 @@ final class SendRules {
         };
     }
 
-    private @Nullable Refusal ofDestination(AttachedClient client, Send send, SendKind kind, Destination destination) {
+    private @Nullable SendRefusal ofDestination(
+            AttachedClient client, Send send, SendKind kind, Destination destination) {
         if (kind != SendKind.RELAYED
                 && !destination.hasMovedDuring(client.client())
                 && placement.isMisrouted(destination, send.groupId())) {
-            return new Refusal(
+            return new SendRefusal(
                     ErrorCode.DESTINATION_UNKNOWN, destination.name() + " has a new partition count; send again");
         }
         if (destination.name().isOutbox() || (kind.isFromOutbox() && !client.instance.isInternal())) {
-            return new Refusal(ErrorCode.NOT_AUTHORIZED, "only the server can forward messages or fill an outbox");
+            return new SendRefusal(ErrorCode.NOT_AUTHORIZED, "only the server can forward messages or fill an outbox");
         }
         if (TopicPattern.isWildcardTopic(destination.name())) {
-            return new Refusal(ErrorCode.INVALID_ARGUMENT, WildcardTopics.RESERVED);
+            return new SendRefusal(ErrorCode.INVALID_ARGUMENT, WildcardTopics.RESERVED);
         }
-        if (send.pieces() > 0 && destination.settings().stream()) {
-            return new Refusal(
+        if (send.chunks() > 0 && destination.settings().stream()) {
+            return new SendRefusal(
                     ErrorCode.MESSAGE_TOO_LARGE,
                     destination.name()
                             + " is a stream and accepts no large messages, which are sent in chunks; send a smaller body");
@@ -75,18 +76,18 @@ final class SendRules {
         return null;
     }
 
-    private @Nullable Refusal ofMessage(AttachedClient client, ProducerProgress progress, Send send) {
+    private @Nullable SendRefusal ofMessage(AttachedClient client, ProducerProgress progress, Send send) {
         if (send.priority() < 0 || send.priority() > 9 || send.timeToLiveMs() < 0 || send.deliveryDelayMs() < 0) {
             String text = "priority " + send.priority() + " must be 0 to 9; time to live " + send.timeToLiveMs()
                     + " and delivery delay " + send.deliveryDelayMs() + " must be 0 or more";
-            return new Refusal(ErrorCode.INVALID_ARGUMENT, text);
+            return new SendRefusal(ErrorCode.INVALID_ARGUMENT, text);
         }
         String impostor =
                 client.instance.isInternal() ? null : SenderCheck.validationError(client.info, send.message());
         if (impostor != null) {
-            return new Refusal(ErrorCode.INVALID_ARGUMENT, impostor);
+            return new SendRefusal(ErrorCode.INVALID_ARGUMENT, impostor);
         }
-        String missing = send.pieces() == 0 ? null : large.missing(progress, send);
-        return missing == null ? null : new Refusal(ErrorCode.INVALID_ARGUMENT, missing);
+        String missing = send.chunks() == 0 ? null : large.missing(progress, send);
+        return missing == null ? null : new SendRefusal(ErrorCode.INVALID_ARGUMENT, missing);
     }
 }

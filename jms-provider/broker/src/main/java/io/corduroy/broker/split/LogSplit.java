@@ -8,7 +8,7 @@ import io.corduroy.broker.record.SplitRecord;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.StateSnapshot;
 import io.corduroy.broker.state.destination.Destination;
-import io.corduroy.broker.state.offline.Inventory;
+import io.corduroy.broker.state.offline.SplitInventory;
 import io.corduroy.broker.storage.RestoredLog;
 import io.corduroy.broker.storage.UnchangedStorage;
 import io.corduroy.log.CheckpointTask;
@@ -45,7 +45,7 @@ public final class LogSplit {
     private final List<DestinationName> unspread = new ArrayList<>();
     private final List<TopicPattern> unmatched;
     private final List<String> reachedLimits = new ArrayList<>();
-    private final Inventory inventory;
+    private final SplitInventory inventory;
 
     /** What every copy gets before its SPLIT record. */
     private final List<Function<RecordWriter, ByteBuffer>> records = new ArrayList<>();
@@ -70,10 +70,10 @@ public final class LogSplit {
                     source.files().stream().mapToLong(CopiedFile::lengthBytes).sum();
             plan(state, write -> write.levelRaised(ClusterLevel.L6));
             plan(state, write -> write.restored(nowMs));
-            obstacles = Obstacles.in(state);
+            obstacles = SplitObstacles.in(state);
             unmatched = layouts.unmatchedIn(state);
             state.destinations().forEach(each -> place(state, each, layouts));
-            inventory = new Inventory(state);
+            inventory = new SplitInventory(state);
         } finally {
             opened.log().close();
         }
@@ -81,7 +81,7 @@ public final class LogSplit {
 
     private void place(PartitionState state, Destination destination, SplitLayouts layouts) {
         Map<String, String> changes = layouts.changesOf(destination, state, nowMs);
-        if (destination.name().share() == 0 && layouts.isGathered(destination, state)) {
+        if (destination.name().queuePartition() == 0 && layouts.isGathered(destination, state)) {
             unspread.add(destination.name());
         }
         if (!destination.hasLayout() && changes.containsKey(SplitLayouts.LAYOUT)) {
@@ -144,7 +144,7 @@ public final class LogSplit {
         return limits;
     }
 
-    public Inventory.Totals totalsOf(int partition) {
+    public SplitInventory.Totals totalsOf(int partition) {
         return inventory.totalsOf(recordOf(partition));
     }
 
@@ -180,7 +180,7 @@ public final class LogSplit {
         with(directory, opened -> {
             PartitionState state = read(partition, opened);
             reachedLimits.addAll(MemoryLimits.reachedBy(partition, settings.memoryBytes(), state));
-            Optional<String> wrong = inventory.firstDifference(split, new Inventory(state));
+            Optional<String> wrong = inventory.firstDifference(split, new SplitInventory(state));
             if (wrong.isPresent()) {
                 throw new IOException(
                         "verification failed: " + directory.location() + " differs from the plan in " + wrong.get());

@@ -6,7 +6,7 @@ import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.DestinationSettings;
 import io.corduroy.protocol.MetadataImage;
-import io.corduroy.protocol.ShareLayout;
+import io.corduroy.protocol.QueueLayout;
 import io.corduroy.protocol.routing.TopicPattern;
 import io.corduroy.protocol.routing.VirtualQueue;
 import java.util.ArrayList;
@@ -31,21 +31,21 @@ public record SplitLayouts(
     Map<String, String> changesOf(Destination destination, PartitionState state, long nowMs) {
         DestinationSettings settings = destination.settings();
         int home = MetadataImage.partitionOf(destination.name(), count);
-        int shares = ShareLayout.partitionsIn(settings.layout()).size();
+        int queuePartitions = QueueLayout.partitionsIn(settings.layout()).size();
         boolean gathered = isGathered(destination, state);
         Map<String, String> changes = new TreeMap<>();
-        if (shares > 0 && !gathered) {
-            List<Integer> spread = IntStream.range(0, shares)
-                    .mapToObj(share -> 1 + (home - 1 + share) % count)
+        if (queuePartitions > 0 && !gathered) {
+            List<Integer> spread = IntStream.range(0, queuePartitions)
+                    .mapToObj(queuePartition -> 1 + (home - 1 + queuePartition) % count)
                     .toList();
-            changes.put(LAYOUT, new ShareLayout(spread, shares, ShareLayout.idIn(settings.layout())).text());
-        } else if (shares == 0 && gathered && home != ShareLayout.GATHERING_PARTITION) {
+            changes.put(LAYOUT, new QueueLayout(spread, queuePartitions, QueueLayout.idIn(settings.layout())).text());
+        } else if (queuePartitions == 0 && gathered && home != QueueLayout.GATHERING_PARTITION) {
             // With this form of layout ID, a stream keeps its Kafka topic ID.
             String id =
-                    settings.stream() ? ShareLayout.idWithHome(nowMs, destination.id()) : ShareLayout.OF_GATHERED.id();
-            changes.put(LAYOUT, new ShareLayout(ShareLayout.OF_GATHERED.partitions(), 1, id).text());
+                    settings.stream() ? QueueLayout.idWithHome(nowMs, destination.id()) : QueueLayout.OF_GATHERED.id();
+            changes.put(LAYOUT, new QueueLayout(QueueLayout.OF_GATHERED.partitions(), 1, id).text());
         }
-        if (shares == 0 && settings.partitions() > 1) {
+        if (queuePartitions == 0 && settings.partitions() > 1) {
             // One log has capped the count. More would let a group's new messages overtake its backlog.
             changes.put(DestinationSetting.PARTITIONS.key(), "1");
             if (destination.deleteAfterIdleMs() == 0) { // the count has kept it from applying
@@ -68,7 +68,7 @@ public record SplitLayouts(
 
     /** Only one log orders the messages of several topics, and a pattern's new messages must follow its backlog. */
     boolean isGathered(Destination topic, PartitionState state) {
-        DestinationName name = topic.name().withShare(0);
+        DestinationName name = topic.name().withQueuePartition(0);
         if (topic.isQueue() || TopicPattern.isWildcardTopic(name)) {
             return false;
         }
@@ -81,7 +81,7 @@ public record SplitLayouts(
         }
         String requested = configured.apply(name).layout();
         boolean feedsOthers =
-                name.name().startsWith(VirtualQueue.TOPIC_PREFIX) || requested.equals(ShareLayout.GATHERED);
-        return !requested.equals(ShareLayout.HASHED) && (!patterns.isEmpty() || (feedsOthers && !stream));
+                name.name().startsWith(VirtualQueue.TOPIC_PREFIX) || requested.equals(QueueLayout.GATHERED);
+        return !requested.equals(QueueLayout.HASHED) && (!patterns.isEmpty() || (feedsOthers && !stream));
     }
 }

@@ -7,10 +7,10 @@ import io.corduroy.broker.record.RecordType;
 import io.corduroy.broker.record.Varints;
 import io.corduroy.broker.state.checkpoint.ItemType;
 import io.corduroy.broker.state.checkpoint.ItemWriter;
-import io.corduroy.broker.state.client.Client;
+import io.corduroy.broker.state.client.ClientState;
 import io.corduroy.broker.state.destination.Subscription;
 import io.corduroy.broker.state.duplicate.DuplicateId;
-import io.corduroy.broker.state.kafka.UserShares;
+import io.corduroy.broker.state.kafka.UserQuotas;
 import io.corduroy.log.RecordBatch;
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.SubscriptionSpec;
@@ -27,9 +27,9 @@ public final class AccessState {
         this.state = state;
     }
 
-    /** The number by which {@link UserShares} and the log know a user. */
+    /** The number by which {@link UserQuotas} and the log know a user. */
     public static long ownerOf(String user) {
-        return user.isEmpty() ? UserShares.ANONYMOUS : DuplicateId.of(user).high();
+        return user.isEmpty() ? UserQuotas.ANONYMOUS : DuplicateId.of(user).high();
     }
 
     /** The last policy in a batch that need not be applied or committed; empty if it has none. */
@@ -67,7 +67,7 @@ public final class AccessState {
     }
 
     void applyClientOwner(ByteBuffer in) {
-        Client client = state.client(new ClientInstanceId(in.getLong(), in.getLong()));
+        ClientState client = state.client(new ClientInstanceId(in.getLong(), in.getLong()));
         String user = Varints.getString(in);
         if (client != null) {
             client.user = user;
@@ -87,7 +87,7 @@ public final class AccessState {
     }
 
     /** Sets the owner of a non-durable subscription, which needs no record. */
-    public void ownVolatile(Subscription subscription, String user) {
+    public void ownTransient(Subscription subscription, String user) {
         subscription.user = user;
     }
 

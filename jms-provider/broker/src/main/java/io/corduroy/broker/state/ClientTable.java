@@ -2,11 +2,11 @@ package io.corduroy.broker.state;
 
 import io.corduroy.broker.collection.NumberMap;
 import io.corduroy.broker.record.Varints;
-import io.corduroy.broker.state.client.Client;
-import io.corduroy.broker.state.client.Numbering;
-import io.corduroy.broker.state.client.Producer;
-import io.corduroy.broker.state.client.Promises;
-import io.corduroy.broker.state.message.Lanes;
+import io.corduroy.broker.state.client.ClientState;
+import io.corduroy.broker.state.client.EarlyRegistrations;
+import io.corduroy.broker.state.client.NumberAllocator;
+import io.corduroy.broker.state.client.ProducerSequences;
+import io.corduroy.broker.state.message.LaneStore;
 import io.corduroy.protocol.ClientInstanceId;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
@@ -23,32 +23,32 @@ public final class ClientTable {
     /** The logs of a split share their ID, so their numbers have the partition above the bits of the time. */
     private static final int PARTITION_SHIFT = 53;
 
-    private final Lanes lanes;
-    final Numbering clientNumbers = new Numbering();
-    public final Numbering producerNumbers = new Numbering();
-    final Promises promises = new Promises(clientNumbers, producerNumbers);
+    private final LaneStore lanes;
+    final NumberAllocator clientNumbers = new NumberAllocator();
+    public final NumberAllocator producerNumbers = new NumberAllocator();
+    final EarlyRegistrations earlyRegistrations = new EarlyRegistrations(clientNumbers, producerNumbers);
 
     /** Separates the client and producer numbers before the latest restore from those after it; 0 if there was none. */
     public long restoreNumber;
 
-    final NumberMap<Client> clients = new NumberMap<>();
-    public final NumberMap<Producer> producers = new NumberMap<>();
-    private final Map<ClientInstanceId, Client> clientsByInstance = new HashMap<>(); // for look-ups only
+    final NumberMap<ClientState> clients = new NumberMap<>();
+    public final NumberMap<ProducerSequences> producers = new NumberMap<>();
+    private final Map<ClientInstanceId, ClientState> clientsByInstance = new HashMap<>(); // for look-ups only
 
-    ClientTable(Lanes lanes) {
+    ClientTable(LaneStore lanes) {
         this.lanes = lanes;
     }
 
     @Nullable
-    Client client(ClientInstanceId instance) {
+    ClientState client(ClientInstanceId instance) {
         return clientsByInstance.get(instance);
     }
 
-    /** Includes promised producers, whose transient messages are applied at once. */
+    /** Includes early producers, whose transient messages are applied at once. */
     @Nullable
-    Producer producer(long number) {
-        Producer producer = producers.get(number);
-        return producer != null ? producer : promises.producers.get(number);
+    ProducerSequences producer(long number) {
+        ProducerSequences producer = producers.get(number);
+        return producer != null ? producer : earlyRegistrations.producers.get(number);
     }
 
     /** @param predictable whether even a record without effect takes a number */
@@ -58,9 +58,9 @@ public final class ClientTable {
         String clientId = Varints.getString(record);
         boolean isNew = !clientsByInstance.containsKey(instance);
         long number = clientNumbers.onApplied(isNew || predictable);
-        Client promised = promises.onAttached(instance, number);
+        ClientState early = earlyRegistrations.onAttached(instance, number);
         if (isNew) {
-            Client client = promised != null ? promised : new Client(number, instance, resumable, clientId);
+            ClientState client = early != null ? early : new ClientState(number, instance, resumable, clientId);
             add(client);
             history.onAttached(client);
         }
@@ -114,15 +114,15 @@ public final class ClientTable {
         return MIN_SKIP + Math.floorMod(logId, MIN_SKIP);
     }
 
-    void add(Client client) {
+    void add(ClientState client) {
         clients.put(client.number(), client);
         clientsByInstance.put(client.instance(), client);
     }
 
     /** Removes a client. Its producers stay until {@link #removeProducers}, after its transactions have ended. */
     @Nullable
-    Client remove(long number) {
-        Client client = clients.remove(number);
+    ClientState remove(long number) {
+        ClientState client = clients.remove(number);
         if (client != null) {
             clientsByInstance.remove(client.instance());
         }
@@ -131,43 +131,44 @@ public final class ClientTable {
 
     void applyProducerOpened(ByteBuffer record, boolean predictable) {
         long owner = Varints.get(record);
-        Client client = clients.get(owner);
+        ClientState client = clients.get(owner);
         int session = Varints.getInt(record);
         long previous = predictable && record.hasRemaining() ? Varints.get(record) : 0;
         boolean isNew = client != null && client.producersBySession.get(session) == null;
         long number = producerNumbers.onApplied(isNew || predictable);
-        Producer promised = promises.onOpened(owner, session, number);
+        ProducerSequences early = earlyRegistrations.onOpened(owner, session, number);
         if (client != null && isNew) {
             add(
-                    promised != null
-                            ? promised
-                            : new Producer(producerNumbers.reclaim(previous) ? previous : number, client, session));
+                    early != null
+                            ? early
+                            : new ProducerSequences(
+                                    producerNumbers.reclaim(previous) ? previous : number, client, session));
         }
     }
 
-    void add(Producer producer) {
+    void add(ProducerSequences producer) {
         producers.put(producer.number(), producer);
         producer.client().producersBySession.put(producer.session(), producer);
     }
 
     void applySessionClosed(ByteBuffer record) {
-        Client client = clients.get(Varints.get(record));
+        ClientState client = clients.get(Varints.get(record));
         int session = Varints.getInt(record);
         if (client == null) {
             return;
         }
-        Producer producer = client.producersBySession.remove(session);
+        ProducerSequences producer = client.producersBySession.remove(session);
         if (producer != null) {
             remove(producer);
         }
         client.closeSession(session);
     }
 
-    void removeProducers(Client client) {
+    void removeProducers(ClientState client) {
         client.producersBySession.forEach(this::remove);
     }
 
-    private void remove(Producer producer) {
+    private void remove(ProducerSequences producer) {
         producers.remove(producer.number());
         lanes.largeMessages(false).dropOpen(producer.number());
         lanes.largeMessages(true).dropOpen(producer.number());

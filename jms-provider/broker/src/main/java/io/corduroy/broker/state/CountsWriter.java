@@ -1,13 +1,13 @@
 package io.corduroy.broker.state;
 
 import io.corduroy.broker.collection.CountMap;
+import io.corduroy.broker.collection.MessageKey;
 import io.corduroy.broker.record.Varints;
 import io.corduroy.broker.state.checkpoint.ItemType;
 import io.corduroy.broker.state.checkpoint.ItemWriter;
 import io.corduroy.broker.state.checkpoint.SnapshotPart;
-import io.corduroy.broker.state.destination.Subscription;
-import io.corduroy.broker.state.message.Lanes;
 import io.corduroy.broker.tuning.Tuning;
+import io.corduroy.protocol.LaneRange;
 import java.util.Arrays;
 
 /** Writes a subscription's delivery counts, in the order of their keys, as items of a {@link StateWriter}. */
@@ -28,7 +28,7 @@ final class CountsWriter extends ItemWriter {
 
     static long[] durableKeys(CountMap counts) {
         return Arrays.stream(counts.sortedKeys())
-                .filter(key -> Subscription.laneOf(key) < Lanes.FIRST_TRANSIENT)
+                .filter(key -> MessageKey.laneOf(key) < LaneRange.FIRST_TRANSIENT)
                 .toArray();
     }
 

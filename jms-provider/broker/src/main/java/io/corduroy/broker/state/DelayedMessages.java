@@ -10,8 +10,8 @@ import io.corduroy.broker.schedule.ScheduleCursor;
 import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.broker.state.destination.Subscription;
 import io.corduroy.broker.state.message.DelayedScan;
-import io.corduroy.broker.state.message.Lanes;
-import io.corduroy.broker.state.message.Moves;
+import io.corduroy.broker.state.message.LaneStore;
+import io.corduroy.broker.state.message.MoveApplier;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.Origin;
 import java.nio.ByteBuffer;
@@ -76,11 +76,11 @@ public final class DelayedMessages {
             LaneProgress progress = subscription.lane(lane);
             return progress == null
                             || item >= progress.lane().nextSequence()
-                            || subscription.restsUntilMs(lane, item) == 0
+                            || subscription.redeliveryDueMs(lane, item) == 0
                     ? null
                     : DelayedScan.Found.of(subscription, lane, item);
         }
-        DelayedMessage message = state.schedules.of(Lanes.isTransient(lane)).firstBetween(item, item + 1);
+        DelayedMessage message = state.schedules.of(LaneStore.isTransient(lane)).firstBetween(item, item + 1);
         return message == null || message.destination() != queue.id() || message.lane() != lane
                 ? null
                 : DelayedScan.Found.of(message);
@@ -89,7 +89,7 @@ public final class DelayedMessages {
     /** Where a message was sent to, if it was moved. */
     public Origin originOf(Destination queue, DelayedScan.Found found, MessageRecord message) {
         Lane lane = found.entry().isRedelivery() ? queue.laneIfPresent(found.lane()) : null;
-        return new Origins(state)
+        return new OriginResolver(state)
                 .of(queue, lane == null ? 0 : lane.moveReasonOf(found.entry().item()), message);
     }
 
@@ -129,7 +129,7 @@ public final class DelayedMessages {
                 addressesByDueMs
                         .computeIfAbsent(each.dueMs(), dueMs -> new ArrayList<>())
                         .add(each.item());
-            } else if (subscription.restsUntilMs(each.lane(), each.item()) != 0) {
+            } else if (subscription.redeliveryDueMs(each.lane(), each.item()) != 0) {
                 changeRedelivery(
                         change.action(), subscription, new LaneRange(each.lane(), each.item(), each.item()), target);
                 count++;
@@ -152,7 +152,7 @@ public final class DelayedMessages {
         switch (action) {
             case DELETE -> state.lanes.acknowledge(from, message);
             case DELIVER -> state.lanes.endRedeliveryDelay(from, message, Long.MAX_VALUE);
-            case MOVE -> new Moves(state.lanes).move(MoveReason.COMMAND, from, message, target);
+            case MOVE -> new MoveApplier(state.lanes).move(MoveReason.COMMAND, from, message, target);
         }
     }
 
@@ -170,14 +170,15 @@ public final class DelayedMessages {
 
     /** An outbox gets the message at once, and the target schedules it anew. */
     private void move(Destination from, DelayedMessage message, Destination target) {
-        boolean transientLog = Lanes.isTransient(message.lane());
+        boolean transientLog = LaneStore.isTransient(message.lane());
         state.lanes.deletedSources.onShared(from, transientLog);
         if (from.hasHadGroups() && !transientLog) {
             target.onGroup();
         }
         if (target.name().isOutbox()) {
             state.lanes.enqueuer.enqueue(target, message);
-            Objects.requireNonNull(target.laneIfPresent(message.lane())).setMoveReasonOfLast(Origins.STILL_DELAYED);
+            Objects.requireNonNull(target.laneIfPresent(message.lane()))
+                    .setMoveReasonOfLast(OriginResolver.STILL_DELAYED);
             return;
         }
         state.schedules.add(

@@ -8,7 +8,7 @@ import io.corduroy.broker.record.RecordFields;
 import io.corduroy.broker.record.Varints;
 import io.corduroy.broker.state.checkpoint.ItemType;
 import io.corduroy.broker.state.checkpoint.ItemWriter;
-import io.corduroy.broker.state.client.Client;
+import io.corduroy.broker.state.client.ClientState;
 import io.corduroy.broker.state.destination.Subscription;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -35,24 +35,24 @@ public final class DispatchHistory {
     }
 
     /** Whether, according to the log, a client may hold messages of a subscription. */
-    public boolean mayHold(Client client, Subscription subscription) {
+    public boolean mayHold(ClientState client, Subscription subscription) {
         Registrations known = byClient.get(client.number());
         return known == null || known.subscriptions.get(subscription.id()) > 0;
     }
 
     /** Whether the log records the subscriptions that a client consumes from. */
-    public boolean isTracked(Client client) {
+    public boolean isTracked(ClientState client) {
         return byClient.get(client.number()) != null;
     }
 
     /** How many subscriptions are recorded for a client, including deleted ones that are not pruned yet. */
-    public int registrationCount(Client client) {
+    public int registrationCount(ClientState client) {
         Registrations known = byClient.get(client.number());
         return known == null ? 0 : known.subscriptions.size();
     }
 
     /** The ids of all subscriptions for which {@link #mayHold} is true, ascending. */
-    public long[] subscriptionsOf(Client client) {
+    public long[] subscriptionsOf(ClientState client) {
         Registrations known = byClient.get(client.number());
         return known == null ? state.subscriptions().sortedKeys() : existing(known);
     }
@@ -72,13 +72,13 @@ public final class DispatchHistory {
                 .toArray();
     }
 
-    void onAttached(Client client) {
+    void onAttached(ClientState client) {
         if (Feature.DISPATCH_HISTORY.isAt(state.level())) {
             byClient.put(client.number(), new Registrations());
         }
     }
 
-    void onDetached(Client client) {
+    void onDetached(ClientState client) {
         byClient.remove(client.number());
     }
 

@@ -3,7 +3,7 @@ package io.corduroy.broker.state;
 import io.corduroy.broker.record.GroupRecord;
 import io.corduroy.broker.record.MalformedRecordException;
 import io.corduroy.broker.record.Varints;
-import io.corduroy.broker.state.Footprint.Usage;
+import io.corduroy.broker.state.HeapFootprint.Usage;
 import io.corduroy.broker.state.checkpoint.ItemType;
 import io.corduroy.broker.state.checkpoint.ItemWriter;
 import io.corduroy.broker.state.destination.Destination;

@@ -1,15 +1,15 @@
 package io.corduroy.broker.state;
 
+import io.corduroy.broker.record.BodyChunkRecord;
 import io.corduroy.broker.record.MessageRecord;
-import io.corduroy.broker.record.PieceRecord;
-import io.corduroy.broker.state.client.Client;
-import io.corduroy.broker.state.client.Producer;
+import io.corduroy.broker.state.client.ClientState;
+import io.corduroy.broker.state.client.ProducerSequences;
 import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.broker.state.duplicate.DuplicateId;
+import io.corduroy.broker.state.message.DelayedMessageStore;
 import io.corduroy.broker.state.message.DuplicateDetector;
-import io.corduroy.broker.state.message.Lanes;
+import io.corduroy.broker.state.message.LaneStore;
 import io.corduroy.broker.state.message.LargeMessages;
-import io.corduroy.broker.state.message.Schedules;
 import io.corduroy.broker.state.message.StateListener;
 import io.corduroy.broker.state.transaction.Transaction;
 import io.corduroy.log.RecordBatch;
@@ -21,22 +21,22 @@ import org.jspecify.annotations.Nullable;
 
 /** Applies messages: each enters a lane, the schedule of delayed messages, or its transaction. */
 final class MessageApplier {
-    private final Lanes lanes;
-    private final Schedules schedules;
+    private final LaneStore lanes;
+    private final DelayedMessageStore schedules;
     private final ClientTable attachments;
-    private final Destinations destinations;
+    private final DestinationTable destinations;
     private final OpenTransactions transactions;
     private final DuplicateDetector duplicates;
     // Reused for every record, to avoid an allocation per message.
     final MessageRecord message = new MessageRecord();
-    private final PieceRecord chunk = new PieceRecord();
+    private final BodyChunkRecord chunk = new BodyChunkRecord();
     private StateListener listener = StateListener.NOBODY;
 
     MessageApplier(
-            Lanes lanes,
-            Schedules schedules,
+            LaneStore lanes,
+            DelayedMessageStore schedules,
             ClientTable attachments,
-            Destinations destinations,
+            DestinationTable destinations,
             OpenTransactions transactions,
             DuplicateDetector duplicates) {
         this.lanes = lanes;
@@ -53,21 +53,21 @@ final class MessageApplier {
 
     void applyMessage(RecordBatch batch, int index, ByteBuffer record) {
         message.read(record, batch.baseTimestampMs());
-        Producer producer = attachments.producer(message.producer());
+        ProducerSequences producer = attachments.producer(message.producer());
         if (producer == null) {
             return; // closed meanwhile, so no confirmation is due
         }
         if (producer.accept(message.sequence())) {
             long position = batch.position();
             LargeMessages large = lanes.largeMessages(false);
-            large.bind(producer.number(), message.sequence(), message.pieces(), position, index);
+            large.bind(producer.number(), message.sequence(), message.chunks(), position, index);
             place(position, index, producer);
             large.settle(position, index);
         }
         listener.onSendApplied(producer, message.sequence());
     }
 
-    private void place(long position, int index, Producer producer) {
+    private void place(long position, int index, ProducerSequences producer) {
         Destination destination = destinations.get(message.destination());
         if (destination == null) {
             return; // deleted meanwhile
@@ -91,25 +91,25 @@ final class MessageApplier {
 
     void applyTransientMessage(RecordBatch batch, int index, ByteBuffer record) {
         message.read(record, batch.baseTimestampMs());
-        Producer producer = attachments.producer(message.producer());
+        ProducerSequences producer = attachments.producer(message.producer());
         if (producer == null) {
             return; // closed meanwhile
         }
         long position = batch.position();
         LargeMessages large = lanes.largeMessages(true);
-        large.bind(producer.number(), message.sequence(), message.pieces(), position, index);
+        large.bind(producer.number(), message.sequence(), message.chunks(), position, index);
         placeTransient(position, index, producer);
         large.settle(position, index);
         listener.onSendApplied(producer, message.sequence());
     }
 
-    private void placeTransient(long position, int index, Producer producer) {
+    private void placeTransient(long position, int index, ProducerSequences producer) {
         Destination destination = destinations.get(message.destination());
         if (destination == null) {
             return; // deleted meanwhile
         }
         int lane = message.priority()
-                + (message.persistent() ? LaneRange.FIRST_PERSISTENT_FOR_NOBODY : LaneRange.FIRST_VOLATILE);
+                + (message.persistent() ? LaneRange.FIRST_PERSISTENT_FOR_NOBODY : LaneRange.FIRST_TRANSIENT);
         if (message.transaction() == 0) {
             arrive(destination, lane, position, index, producer.client());
         } else {
@@ -137,7 +137,7 @@ final class MessageApplier {
         return name == null ? null : DuplicateId.of(name);
     }
 
-    private boolean isResent(Destination destination, int lane, Client sender) {
+    private boolean isResent(Destination destination, int lane, ClientState sender) {
         ForeignHeader header = message.foreignHeader().orElse(null);
         return header != null
                 && header.detectsResends()
@@ -147,7 +147,7 @@ final class MessageApplier {
     }
 
     /** Enqueues or schedules the current message, unless it is a duplicate. */
-    private void arrive(Destination destination, int lane, long position, int index, Client sender) {
+    private void arrive(Destination destination, int lane, long position, int index, ClientState sender) {
         DuplicateId id = duplicateId();
         if (id == null ? isResent(destination, lane, sender) : !duplicates.accept(destination, lane, id)) {
             return;
@@ -165,19 +165,19 @@ final class MessageApplier {
                     sender,
                     dueMs(),
                     destinations.nextSubscription,
-                    message.repeated() ? 0 : destinations.nextVolatileSubscription());
+                    message.repeated() ? 0 : destinations.nextTransientSubscription());
         }
     }
 
     void applyChunk(boolean transientLog, RecordBatch batch, int index, ByteBuffer record) {
         chunk.read(record);
-        Producer producer = attachments.producer(chunk.producer());
+        ProducerSequences producer = attachments.producer(chunk.producer());
         if (producer == null) {
             return; // closed meanwhile
         }
         int length = chunk.bytes().remaining();
         lanes.largeMessages(transientLog)
-                .add(producer.number(), chunk.sequence(), chunk.piece(), length, batch.position(), index);
-        listener.onPieceApplied(producer, chunk.sequence(), chunk.piece());
+                .add(producer.number(), chunk.sequence(), chunk.chunk(), length, batch.position(), index);
+        listener.onChunkApplied(producer, chunk.sequence(), chunk.chunk());
     }
 }

@@ -6,7 +6,7 @@ import io.corduroy.broker.state.checkpoint.ItemWriter;
 import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.InvalidArgumentException;
-import io.corduroy.protocol.ShareLayout;
+import io.corduroy.protocol.QueueLayout;
 import java.nio.ByteBuffer;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MovableTopics {
     private static final Map<String, String> GATHERED =
-            Map.of(DestinationSetting.LAYOUT.key(), ShareLayout.OF_GATHERED.text());
+            Map.of(DestinationSetting.LAYOUT.key(), QueueLayout.OF_GATHERED.text());
 
     private final PartitionState state;
 

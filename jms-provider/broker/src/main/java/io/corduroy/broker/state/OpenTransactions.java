@@ -3,16 +3,16 @@ package io.corduroy.broker.state;
 import io.corduroy.broker.collection.NumberMap;
 import io.corduroy.broker.record.BranchFields;
 import io.corduroy.broker.record.Varints;
-import io.corduroy.broker.state.client.Client;
+import io.corduroy.broker.state.client.ClientState;
 import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.broker.state.destination.Subscription;
 import io.corduroy.broker.state.duplicate.DuplicateId;
+import io.corduroy.broker.state.message.DelayedMessageStore;
 import io.corduroy.broker.state.message.DuplicateDetector;
-import io.corduroy.broker.state.message.Lanes;
-import io.corduroy.broker.state.message.Schedules;
+import io.corduroy.broker.state.message.LaneStore;
 import io.corduroy.broker.state.message.StateListener;
-import io.corduroy.broker.state.transaction.Branches;
 import io.corduroy.broker.state.transaction.Transaction;
+import io.corduroy.broker.state.transaction.XaBranchTable;
 import io.corduroy.protocol.BranchId;
 import io.corduroy.protocol.BranchState;
 import io.corduroy.protocol.LaneRange;
@@ -29,10 +29,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The undecided transactions. Applies each commit or rollback atomically. */
 final class OpenTransactions {
-    private final Lanes lanes;
-    private final Schedules schedules;
+    private final LaneStore lanes;
+    private final DelayedMessageStore schedules;
     private final ClientTable attachments;
-    private final Destinations destinations;
+    private final DestinationTable destinations;
     private final DuplicateDetector duplicates;
     private StateListener listener = StateListener.NOBODY;
 
@@ -42,20 +42,20 @@ final class OpenTransactions {
     /** Transient sends by transaction ID. They may precede its first record, and are lost with the epoch. */
     final NumberMap<Transaction.Sends> transientSends = new NumberMap<>();
 
-    final Preparations preparations;
+    final TwoPhaseCommitState preparations;
 
     OpenTransactions(
-            Lanes lanes,
-            Schedules schedules,
+            LaneStore lanes,
+            DelayedMessageStore schedules,
             ClientTable attachments,
-            Destinations destinations,
+            DestinationTable destinations,
             DuplicateDetector duplicates) {
         this.duplicates = duplicates;
         this.lanes = lanes;
         this.schedules = schedules;
         this.attachments = attachments;
         this.destinations = destinations;
-        preparations = new Preparations(open, attachments);
+        preparations = new TwoPhaseCommitState(open, attachments);
         destinations.whenMovedTopicRelays = this::unaddressSendsTo;
     }
 
@@ -71,7 +71,7 @@ final class OpenTransactions {
 
     void applyBegun(ByteBuffer record) {
         long id = Varints.get(record);
-        Client client = attachments.clients.get(Varints.get(record));
+        ClientState client = attachments.clients.get(Varints.get(record));
         int session = Varints.getInt(record);
         long number = Varints.get(record);
         nextTransaction = Math.max(nextTransaction, id + 1);
@@ -149,7 +149,7 @@ final class OpenTransactions {
                         transaction.client(),
                         sends.dueTimes[i],
                         destinations.nextSubscription,
-                        destinations.nextVolatileSubscription());
+                        destinations.nextTransientSubscription());
             } else if (destination != null) {
                 lanes.enqueuer.enqueueStored(
                         destination,
@@ -184,7 +184,7 @@ final class OpenTransactions {
             parts.add(whole);
         }
         for (Transaction part : parts) {
-            preparations.branches().remember(new Branches.Outcome(branch, part.id(), state));
+            preparations.branches().remember(new XaBranchTable.Outcome(branch, part.id(), state));
             if (state.isCommitted()) {
                 applyCommitted(part.id());
             } else {
@@ -201,7 +201,7 @@ final class OpenTransactions {
     }
 
     /** Rolls back a detached client's transactions, except those that await an external decision. */
-    void onClientGone(Client client) {
+    void onClientGone(ClientState client) {
         open.forEach(transaction -> {
             if (transaction.client() == client && !preparations.outlivesItsClient(transaction)) {
                 abort(transaction);

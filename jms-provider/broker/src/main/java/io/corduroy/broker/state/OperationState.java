@@ -24,7 +24,7 @@ public final class OperationState {
     private final Map<String, DecidedOperation> decided = new TreeMap<>();
     private final Map<PreparedStep.Key, PreparedStep> prepared = new TreeMap<>();
     // For look-ups only, never iterated.
-    private final Map<DestinationName, List<PreparedStep>> byShare = new HashMap<>();
+    private final Map<DestinationName, List<PreparedStep>> byQueuePartition = new HashMap<>();
 
     OperationState() {}
 
@@ -44,18 +44,18 @@ public final class OperationState {
         return Optional.ofNullable(prepared.get(key));
     }
 
-    public List<PreparedStep> preparedOn(DestinationName share) {
-        return byShare.getOrDefault(share, List.of());
+    public List<PreparedStep> preparedOn(DestinationName queuePartition) {
+        return byQueuePartition.getOrDefault(queuePartition, List.of());
     }
 
     /** Whether a prepared step blocks sends to a queue or stream partition. */
-    public boolean blocks(DestinationName share) {
-        return !prepared.isEmpty() && preparedOn(share).stream().anyMatch(PreparedStep::blocksShare);
+    public boolean blocks(DestinationName queuePartition) {
+        return !prepared.isEmpty() && preparedOn(queuePartition).stream().anyMatch(PreparedStep::blocksQueuePartition);
     }
 
     /** Whether a purge of a queue partition is prepared. */
-    public boolean purges(DestinationName share) {
-        return preparedOn(share).stream().anyMatch(step -> step.verb().equals(AdminVerb.MESSAGE_PURGE.key()));
+    public boolean purges(DestinationName queuePartition) {
+        return preparedOn(queuePartition).stream().anyMatch(step -> step.verb().equals(AdminVerb.MESSAGE_PURGE.key()));
     }
 
     void applyDecided(ByteBuffer in) {
@@ -70,14 +70,16 @@ public final class OperationState {
     void applyPrepared(ByteBuffer in) {
         PreparedStep step = PreparedStep.read(in);
         if (prepared.putIfAbsent(step.key(), step) == null) {
-            byShare.computeIfAbsent(step.share(), share -> new ArrayList<>(1)).add(step);
+            byQueuePartition
+                    .computeIfAbsent(step.queuePartition(), queuePartition -> new ArrayList<>(1))
+                    .add(step);
         }
     }
 
     void applyReleased(ByteBuffer in) {
         PreparedStep step = prepared.remove(PreparedStep.Key.read(in));
         if (step != null) {
-            byShare.computeIfPresent(step.share(), (share, steps) -> {
+            byQueuePartition.computeIfPresent(step.queuePartition(), (queuePartition, steps) -> {
                 steps.remove(step);
                 return steps.isEmpty() ? null : steps;
             });

@@ -5,24 +5,24 @@ import io.corduroy.broker.lane.LaneMemory;
 import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.broker.record.Feature;
 import io.corduroy.broker.record.MalformedRecordException;
-import io.corduroy.broker.state.client.Client;
-import io.corduroy.broker.state.client.Producer;
-import io.corduroy.broker.state.client.Promises;
+import io.corduroy.broker.state.client.ClientState;
+import io.corduroy.broker.state.client.EarlyRegistrations;
+import io.corduroy.broker.state.client.ProducerSequences;
 import io.corduroy.broker.state.destination.DeletedSources;
 import io.corduroy.broker.state.destination.Destination;
+import io.corduroy.broker.state.destination.DestinationCounters;
 import io.corduroy.broker.state.destination.Subscription;
 import io.corduroy.broker.state.destination.TopicRoutes;
-import io.corduroy.broker.state.destination.Traffic;
 import io.corduroy.broker.state.destination.UseClock;
 import io.corduroy.broker.state.duplicate.DuplicateId;
 import io.corduroy.broker.state.kafka.StoredGroups;
 import io.corduroy.broker.state.kafka.TransactionalIds;
+import io.corduroy.broker.state.message.DelayedMessageStore;
 import io.corduroy.broker.state.message.DuplicateDetector;
-import io.corduroy.broker.state.message.Lanes;
+import io.corduroy.broker.state.message.LaneStore;
 import io.corduroy.broker.state.message.LargeMessages;
-import io.corduroy.broker.state.message.Liveness;
-import io.corduroy.broker.state.message.Retention;
-import io.corduroy.broker.state.message.Schedules;
+import io.corduroy.broker.state.message.LiveRecordCounter;
+import io.corduroy.broker.state.message.RetentionState;
 import io.corduroy.broker.state.message.StateListener;
 import io.corduroy.broker.state.transaction.Transaction;
 import io.corduroy.broker.tuning.Tuning;
@@ -42,24 +42,24 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The state machine of one log partition. Only {@link #apply} changes durable state, on the leader, on followers and in
- * recovery. {@link #applyTransient} and {@link #volatileChanges} change leader-only state, which checkpoints omit.
+ * recovery. {@link #applyTransient} and {@link #transientChanges} change leader-only state, which checkpoints omit.
  *
  * <p>This class only holds the parts; {@link RecordRouter} gives each its records.
  */
 public final class PartitionState {
     public final LaneMemory laneMemory;
-    public final Lanes lanes;
-    public final Schedules schedules;
+    public final LaneStore lanes;
+    public final DelayedMessageStore schedules;
     public final ClientTable attachments;
-    final Destinations destinations;
+    final DestinationTable destinations;
     final OpenTransactions transactions;
-    public final Preparations preparations;
-    private final Retention retention;
+    public final TwoPhaseCommitState preparations;
+    private final RetentionState retention;
     public final DuplicateDetector duplicates;
     private final MessageApplier arrivals;
     private final SettlementApplier consumption;
-    private final VolatileChanges volatileChanges;
-    private final Holders holders;
+    private final TransientChanges transientChanges;
+    private final RecordHolders holders;
     private final RecordRouter records;
 
     long logId;
@@ -67,7 +67,7 @@ public final class PartitionState {
     int level = ClusterLevel.L1;
     private final DispatchHistory dispatchHistory = new DispatchHistory(this);
     private final AccessState access = new AccessState(this);
-    private final Replays replays = new Replays(this);
+    private final ReplayApplier replays = new ReplayApplier(this);
     private final RetentionHorizons horizons = new RetentionHorizons(this);
     private final TraceIndex traceIndex;
     private final EpochHistory epochs;
@@ -89,7 +89,7 @@ public final class PartitionState {
      * @param durable counts what is live in the partition's log
      * @param transientLive counts what is live in its transient log
      */
-    public PartitionState(Liveness durable, Liveness transientLive) {
+    public PartitionState(LiveRecordCounter durable, LiveRecordCounter transientLive) {
         this(durable, transientLive, LaneMemory.unlimited());
     }
 
@@ -100,21 +100,21 @@ public final class PartitionState {
      * @param transientLive counts what is live in its transient log
      * @param laneMemory the memory budget for the lanes of the partition's log
      */
-    public PartitionState(Liveness durable, Liveness transientLive, LaneMemory laneMemory) {
+    public PartitionState(LiveRecordCounter durable, LiveRecordCounter transientLive, LaneMemory laneMemory) {
         this.laneMemory = laneMemory;
-        lanes = new Lanes(durable, transientLive, this::logId, laneMemory.tuning());
-        schedules = new Schedules(lanes, laneMemory);
+        lanes = new LaneStore(durable, transientLive, this::logId, laneMemory.tuning());
+        schedules = new DelayedMessageStore(lanes, laneMemory);
         attachments = new ClientTable(lanes);
         duplicates = new DuplicateDetector();
-        retention = new Retention(lanes);
-        destinations = new Destinations(lanes, laneMemory, retention, schedules, attachments, duplicates);
+        retention = new RetentionState(lanes);
+        destinations = new DestinationTable(lanes, laneMemory, retention, schedules, attachments, duplicates);
         transactions = new OpenTransactions(lanes, schedules, attachments, destinations, duplicates);
         preparations = transactions.preparations;
         arrivals = new MessageApplier(lanes, schedules, attachments, destinations, transactions, duplicates);
         consumption = new SettlementApplier(lanes, destinations, transactions);
         records = new RecordRouter(this, arrivals, consumption);
-        volatileChanges = new VolatileChanges(lanes, destinations, consumption);
-        holders = new Holders(lanes, schedules, destinations, transactions);
+        transientChanges = new TransientChanges(lanes, destinations, consumption);
+        holders = new RecordHolders(lanes, schedules, destinations, transactions);
         traceIndex = new TraceIndex(laneMemory.allowedBytes(), laneMemory.tuning());
         epochs = new EpochHistory(laneMemory.tuning());
         lanes.records(0).removed = traceIndex.removed();
@@ -152,7 +152,7 @@ public final class PartitionState {
     }
 
     /** The traffic of all destinations, including deleted ones. */
-    public Traffic traffic() {
+    public DestinationCounters traffic() {
         return destinations.traffic;
     }
 
@@ -266,7 +266,7 @@ public final class PartitionState {
     }
 
     /** Rewinds and forks. */
-    public Replays replays() {
+    public ReplayApplier replays() {
         return replays;
     }
 
@@ -346,18 +346,18 @@ public final class PartitionState {
 
     // Leader-only changes
 
-    public Promises promises() {
-        return attachments.promises;
+    public EarlyRegistrations earlyRegistrations() {
+        return attachments.earlyRegistrations;
     }
 
-    /** Whether the next epoch will skip the numbers that this one may promise. */
-    public boolean allowsPromises() {
-        return Feature.PROMISED_NUMBERS.isAt(level);
+    /** Whether the next epoch will skip the numbers that this one may give out early. */
+    public boolean allowsEarlyRegistrations() {
+        return Feature.EARLY_NUMBERS.isAt(level);
     }
 
     /** Changes that are not logged. */
-    public VolatileChanges volatileChanges() {
-        return volatileChanges;
+    public TransientChanges transientChanges() {
+        return transientChanges;
     }
 
     /** When the next durable delayed message is due, which requires a DUE record. */
@@ -395,7 +395,7 @@ public final class PartitionState {
         return epoch;
     }
 
-    public @Nullable Client client(ClientInstanceId instance) {
+    public @Nullable ClientState client(ClientInstanceId instance) {
         return attachments.client(instance);
     }
 
@@ -414,11 +414,11 @@ public final class PartitionState {
         return attachments.restoreNumber;
     }
 
-    public NumberMap<Client> clients() {
+    public NumberMap<ClientState> clients() {
         return attachments.clients;
     }
 
-    public @Nullable Producer producer(long number) {
+    public @Nullable ProducerSequences producer(long number) {
         return attachments.producer(number);
     }
 
@@ -445,8 +445,8 @@ public final class PartitionState {
     }
 
     /** A named subscription exists once for each stream partition of its topic. */
-    public @Nullable Subscription subscription(SubscriptionSpec spec, int share) {
-        return destinations.subscription(spec, share);
+    public @Nullable Subscription subscription(SubscriptionSpec spec, int queuePartition) {
+        return destinations.subscription(spec, queuePartition);
     }
 
     /** The subscriptions of one name on all stream partitions that this log partition holds. */
@@ -521,17 +521,17 @@ public final class PartitionState {
     }
 
     /** Two-phase commit state. */
-    public Preparations preparations() {
+    public TwoPhaseCommitState preparations() {
         return preparations;
     }
 
     /** Retention of consumed messages. */
-    public Retention retention() {
+    public RetentionState retention() {
         return retention;
     }
 
     /** The references to records, for relocation. */
-    public Holders holders() {
+    public RecordHolders holders() {
         return holders;
     }
 

@@ -7,7 +7,7 @@ import io.corduroy.broker.record.MessageRecord;
 import io.corduroy.broker.record.RecordType;
 import io.corduroy.broker.record.RelocatedRecord;
 import io.corduroy.broker.record.Varints;
-import io.corduroy.broker.state.client.Client;
+import io.corduroy.broker.state.client.ClientState;
 import io.corduroy.log.RecordBatch;
 import java.nio.ByteBuffer;
 
@@ -58,7 +58,7 @@ final class RecordRouter {
                 arrivals.applyMessage(batch, index, record);
                 state.traceIndex().onMessage(arrivals.message, state.logId);
             }
-            case RecordType.PIECE -> arrivals.applyChunk(false, batch, index, record);
+            case RecordType.CHUNK -> arrivals.applyChunk(false, batch, index, record);
             case RecordType.RELOCATED -> {
                 relocate(false, batch, index, record);
                 state.traceIndex().onRelocated(record, state.logId);
@@ -87,9 +87,11 @@ final class RecordRouter {
             case RecordType.FENCE_CHANGED -> state.mirrors().applyFenceChanged(record);
             case RecordType.PROMOTED -> state.mirrors().applyPromoted();
             case RecordType.CLIENT_ATTACHED ->
-                state.attachments.applyClientAttached(record, state.dispatchHistory(), state.allowsPromises());
+                state.attachments.applyClientAttached(
+                        record, state.dispatchHistory(), state.allowsEarlyRegistrations());
             case RecordType.CLIENT_DETACHED -> applyClientDetached(Varints.get(record));
-            case RecordType.PRODUCER_OPENED -> state.attachments.applyProducerOpened(record, state.allowsPromises());
+            case RecordType.PRODUCER_OPENED ->
+                state.attachments.applyProducerOpened(record, state.allowsEarlyRegistrations());
             case RecordType.SESSION_CLOSED -> state.attachments.applySessionClosed(record);
             case RecordType.DESTINATION_CREATED -> state.destinations.applyCreated(record);
             case RecordType.DESTINATION_ALTERED -> state.destinations.applyAltered(record);
@@ -117,7 +119,7 @@ final class RecordRouter {
             case RecordType.ACKNOWLEDGED -> consumption.applyAcknowledged(record);
             case RecordType.RELEASED -> consumption.applyReleased(record);
             case RecordType.DELIVERY_COUNTED -> consumption.applyDeliveryCounted(record);
-            case RecordType.RESTED -> consumption.applyRedeliveryDue(record);
+            case RecordType.REDELIVERY_DUE -> consumption.applyRedeliveryDue(record);
             case RecordType.DUE -> state.release(false, Varints.get(record), Varints.getInt(record));
             case RecordType.HEADER_COPIED -> state.lanes.enqueuer.applyHeaderCopied(record);
             case RecordType.DELAYED_CHANGED -> state.delayed().applyRecord(record);
@@ -129,7 +131,7 @@ final class RecordRouter {
             case RecordType.TRANSACTION_ABORTED -> state.transactions.applyAborted(Varints.get(record));
             case RecordType.TRANSACTIONS_FORGOTTEN -> state.preparations.applyForgotten(record);
             case RecordType.TRANSACTION_DENIED -> state.preparations.applyDenied(record);
-            case RecordType.PIECES_DROPPED ->
+            case RecordType.CHUNKS_DROPPED ->
                 state.largeMessages(false).dropOpen(Varints.get(record), Varints.get(record));
             case RecordType.BRANCH_PREPARED -> state.preparations.applyBranchPrepared(record, record::hasRemaining);
             case RecordType.BRANCH_DECIDED -> state.transactions.applyBranchDecided(record);
@@ -173,8 +175,8 @@ final class RecordRouter {
             switch (record.hasRemaining() ? record.get(0) : 0) {
                 case RecordType.RELOCATED -> relocate(true, batch, i, record);
                 case RecordType.SPILLED -> {} // the compactor reads it back by its position
-                case RecordType.PIECE -> arrivals.applyChunk(true, batch, i, record);
-                case RecordType.PIECES_DROPPED -> {
+                case RecordType.CHUNK -> arrivals.applyChunk(true, batch, i, record);
+                case RecordType.CHUNKS_DROPPED -> {
                     record.position(1);
                     state.largeMessages(true).dropOpen(Varints.get(record), Varints.get(record));
                 }
@@ -207,9 +209,9 @@ final class RecordRouter {
 
     private void applyEpochStarted(long newEpoch) {
         state.epoch = newEpoch;
-        if (state.allowsPromises()) {
-            state.attachments.clientNumbers.skipPromised();
-            state.attachments.producerNumbers.skipPromised();
+        if (state.allowsEarlyRegistrations()) {
+            state.attachments.clientNumbers.skipEarly();
+            state.attachments.producerNumbers.skipEarly();
         }
         state.dispatchHistory().setEpochEnding(false);
         state.lanes.onEpochStarted(newEpoch);
@@ -229,7 +231,7 @@ final class RecordRouter {
     }
 
     private void applyClientDetached(long number) {
-        Client client = state.attachments.remove(number);
+        ClientState client = state.attachments.remove(number);
         if (client != null) {
             state.transactions.onClientGone(client);
             state.attachments.removeProducers(client);

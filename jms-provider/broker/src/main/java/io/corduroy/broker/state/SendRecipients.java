@@ -1,7 +1,7 @@
 package io.corduroy.broker.state;
 
 import io.corduroy.broker.record.MessageRecord;
-import io.corduroy.broker.state.client.Client;
+import io.corduroy.broker.state.client.ClientState;
 import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.broker.state.destination.Recipients;
 import io.corduroy.broker.state.destination.Subscription;
@@ -16,18 +16,18 @@ import org.jspecify.annotations.Nullable;
 /** The recipients of one message. A selector that takes too much work counts as matching. */
 public final class SendRecipients implements Recipients {
     private final PartitionState state;
-    private final @Nullable Client sender;
+    private final @Nullable ClientState sender;
     private final Send send;
     private @Nullable SelectorView view;
     private long workLeft;
 
     /** For a producer's send. */
-    public SendRecipients(PartitionState state, Client sender, Send send) {
+    public SendRecipients(PartitionState state, ClientState sender, Send send) {
         this(state, sender, send, state.tuning().get(Threshold.SELECTOR_WORK_PER_STEP) / 8);
     }
 
     /** @param work how much the selectors may cost together, apart from trivial ones */
-    public SendRecipients(PartitionState state, @Nullable Client sender, Send send, long work) {
+    public SendRecipients(PartitionState state, @Nullable ClientState sender, Send send, long work) {
         this.state = state;
         this.sender = sender;
         this.send = send;

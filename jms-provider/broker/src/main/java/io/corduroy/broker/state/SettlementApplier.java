@@ -7,8 +7,8 @@ import io.corduroy.broker.record.RecordFields;
 import io.corduroy.broker.record.Varints;
 import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.broker.state.destination.Subscription;
-import io.corduroy.broker.state.message.Lanes;
-import io.corduroy.broker.state.message.Moves;
+import io.corduroy.broker.state.message.LaneStore;
+import io.corduroy.broker.state.message.MoveApplier;
 import io.corduroy.broker.state.message.StateListener;
 import io.corduroy.broker.state.transaction.Transaction;
 import io.corduroy.protocol.DestinationName;
@@ -18,15 +18,15 @@ import java.util.List;
 
 /** Applies dispatch marks, acknowledgments, releases, moves and removals to subscriptions. */
 final class SettlementApplier {
-    private final Lanes lanes;
-    private final Moves moves;
-    private final Destinations destinations;
+    private final LaneStore lanes;
+    private final MoveApplier moves;
+    private final DestinationTable destinations;
     private final OpenTransactions transactions;
     private StateListener listener = StateListener.NOBODY;
 
-    SettlementApplier(Lanes lanes, Destinations destinations, OpenTransactions transactions) {
+    SettlementApplier(LaneStore lanes, DestinationTable destinations, OpenTransactions transactions) {
         this.lanes = lanes;
-        this.moves = new Moves(lanes);
+        this.moves = new MoveApplier(lanes);
         this.destinations = destinations;
         this.transactions = transactions;
     }

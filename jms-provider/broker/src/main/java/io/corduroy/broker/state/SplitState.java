@@ -11,7 +11,7 @@ import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.broker.state.destination.Subscription;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.MessageIdentity;
-import io.corduroy.protocol.ShareLayout;
+import io.corduroy.protocol.QueueLayout;
 import io.corduroy.protocol.group.GroupRequest;
 import io.corduroy.protocol.transaction.TransactionRequest;
 import java.nio.ByteBuffer;
@@ -59,8 +59,7 @@ public final class SplitState {
     }
 
     /** The name of a destination that is here or went elsewhere; null if it was deleted. */
-    public @Nullable
-    DestinationName nameOf(long id) {
+    public @Nullable DestinationName nameOf(long id) {
         Destination here = state.destination(id);
         return here != null ? here.name() : elsewhere.get(id);
     }
@@ -98,7 +97,7 @@ public final class SplitState {
 
     /** A later pattern may gather it, like a topic that was created here. */
     private boolean isMovable(Destination destination) {
-        return split.partition() != ShareLayout.GATHERING_PARTITION
+        return split.partition() != QueueLayout.GATHERING_PARTITION
                 && destination.name().kind() == DestinationName.Kind.TOPIC
                 && !destination.settings().stream()
                 && !destination.hasLayout();

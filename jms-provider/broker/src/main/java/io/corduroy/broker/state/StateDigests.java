@@ -1,5 +1,6 @@
 package io.corduroy.broker.state;
 
+import io.corduroy.broker.collection.MessageKey;
 import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.state.destination.Subscription;
 import io.corduroy.log.RecordBatch;
@@ -78,7 +79,7 @@ public final class StateDigests {
 
         /** A count of 0 adds nothing, because an empty lane may exist on one replica only. */
         long add(long owner, int lane, long count) {
-            long weight = Subscription.key(lane, owner) * 0x9e3779b97f4a7c15L;
+            long weight = MessageKey.of(lane, owner) * 0x9e3779b97f4a7c15L;
             hash += count * ((weight ^ weight >>> 29) * 0xbf58476d1ce4e5b9L | 1);
             return count;
         }

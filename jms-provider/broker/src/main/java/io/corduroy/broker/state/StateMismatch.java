@@ -10,7 +10,7 @@ public record StateMismatch(Kind kind, String found, String expected) {
     public enum Kind {
         /** The state agrees with itself, but release 0.7.0 misreads it, and may have done so. */
         MISREAD,
-        /** Two facts that must agree do not. */
+        /** Two values that must agree do not. */
         MISMATCH,
         /** A message cannot be delivered any more. */
         LOSS

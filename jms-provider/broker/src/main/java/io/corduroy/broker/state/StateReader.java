@@ -1,5 +1,6 @@
 package io.corduroy.broker.state;
 
+import io.corduroy.broker.collection.MessageKey;
 import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.lane.LaneBytes;
 import io.corduroy.broker.lane.LaneProgress;
@@ -13,19 +14,19 @@ import io.corduroy.broker.record.Varints;
 import io.corduroy.broker.schedule.DelayedMessage;
 import io.corduroy.broker.schedule.Schedule;
 import io.corduroy.broker.state.checkpoint.ItemType;
-import io.corduroy.broker.state.client.Client;
-import io.corduroy.broker.state.client.Producer;
+import io.corduroy.broker.state.client.ClientState;
+import io.corduroy.broker.state.client.ProducerSequences;
 import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.broker.state.destination.Subscription;
 import io.corduroy.broker.state.duplicate.DuplicateId;
 import io.corduroy.broker.state.duplicate.DuplicateWindow;
 import io.corduroy.broker.state.kafka.StoredGroup;
-import io.corduroy.broker.state.message.Lanes;
+import io.corduroy.broker.state.message.LaneStore;
 import io.corduroy.broker.state.message.LargeMessage;
 import io.corduroy.broker.state.message.LargeMessages;
-import io.corduroy.broker.state.transaction.Branches;
-import io.corduroy.broker.state.transaction.Decision;
+import io.corduroy.broker.state.transaction.CommitDecision;
 import io.corduroy.broker.state.transaction.Transaction;
+import io.corduroy.broker.state.transaction.XaBranchTable;
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSettings;
@@ -39,7 +40,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads into an empty state what {@link StateWriter} wrote, entry by entry. */
 public final class StateReader {
     /** Non-durable subscriptions do not survive a restart, so none predates a restored message. */
-    private static final int NO_VOLATILE_SUBSCRIPTION = 0;
+    private static final int NO_TRANSIENT_SUBSCRIPTION = 0;
 
     private final PartitionState state;
     private boolean ended;
@@ -110,9 +111,9 @@ public final class StateReader {
             case ItemType.DEPARTED -> departed(in);
             case ItemType.PREPARED -> state.preparations.applyPrepared(in);
             case ItemType.DECISION ->
-                state.preparations.remember(
-                        new Decision(Varints.get(in), Preparations.name(in), Preparations.partitions(in)));
-            case ItemType.DENIED -> state.preparations.deny(Preparations.name(in));
+                state.preparations.remember(new CommitDecision(
+                        Varints.get(in), TwoPhaseCommitState.name(in), TwoPhaseCommitState.partitions(in)));
+            case ItemType.DENIED -> state.preparations.deny(TwoPhaseCommitState.name(in));
             case ItemType.LARGE -> large(in);
             case ItemType.CHUNKS -> chunks(in);
             case ItemType.RETAINED_FROM -> currentLane().restoreRetainedFrom(Varints.get(in));
@@ -124,7 +125,7 @@ public final class StateReader {
             case ItemType.SEND_DUPLICATE_ID -> namedSend(in);
             case ItemType.BRANCH -> state.preparations.applyBranchPrepared(in, () -> false);
             case ItemType.BRANCH_PART -> state.preparations.applyBranchPrepared(in, () -> true);
-            case ItemType.BRANCH_OUTCOME -> state.preparations.branches().remember(Branches.outcome(in));
+            case ItemType.BRANCH_OUTCOME -> state.preparations.branches().remember(XaBranchTable.outcome(in));
             case ItemType.REGISTRATIONS -> state.dispatchHistory().readRegistrations(in);
             case ItemType.EPOCH_ENDING -> state.dispatchHistory().setEpochEnding(true);
             case ItemType.ACCESS_POLICY -> state.access().applyPolicy(in);
@@ -207,14 +208,14 @@ public final class StateReader {
         long number = Varints.get(in);
         ClientInstanceId instance = new ClientInstanceId(in.getLong(), in.getLong());
         boolean resumable = Varints.get(in) != 0;
-        Client client = new Client(number, instance, resumable, Varints.getString(in));
+        ClientState client = new ClientState(number, instance, resumable, Varints.getString(in));
         int outcomes = Varints.getInt(in);
         for (int i = 0; i < outcomes; i++) {
             int session = Varints.getInt(in);
             long transaction = Varints.get(in);
             long flags = Varints.get(in);
             client.outcomesBySession.put(
-                    session, new Client.Outcome(session, transaction, (flags & 1) != 0, (flags & 2) != 0));
+                    session, new ClientState.Outcome(session, transaction, (flags & 1) != 0, (flags & 2) != 0));
         }
         state.attachments.add(client);
     }
@@ -222,13 +223,13 @@ public final class StateReader {
     private void departed(ByteBuffer in) {
         long number = Varints.get(in);
         ClientInstanceId instance = new ClientInstanceId(in.getLong(), in.getLong());
-        state.preparations.departed.put(number, new Client(number, instance, false, Varints.getString(in)));
+        state.preparations.departed.put(number, new ClientState(number, instance, false, Varints.getString(in)));
     }
 
     private void producer(ByteBuffer in) {
         long number = Varints.get(in);
-        Client client = clientOf(Varints.get(in));
-        Producer producer = new Producer(number, client, Varints.getInt(in));
+        ClientState client = clientOf(Varints.get(in));
+        ProducerSequences producer = new ProducerSequences(number, client, Varints.getInt(in));
         long lastSequence = Varints.get(in);
         long[] gaps = new long[bounded(in, Varints.getInt(in))];
         for (int i = 0; i < gaps.length; i++) {
@@ -259,7 +260,7 @@ public final class StateReader {
         Destination of = destinationOf(Varints.get(in));
         SubscriptionSpec spec = RecordFields.subscriptionSpec(in);
         String selector = Varints.getString(in);
-        Subscription subscription = new Subscription(id, of, spec, selector, Lanes.parsed(selector), null);
+        Subscription subscription = new Subscription(id, of, spec, selector, LaneStore.parsed(selector), null);
         if (Varints.get(in) != 0) {
             subscription.markUnfiltered(0);
         }
@@ -393,7 +394,7 @@ public final class StateReader {
 
     private void transaction(ByteBuffer in) {
         long id = Varints.get(in);
-        Client client = clientOf(Varints.get(in));
+        ClientState client = clientOf(Varints.get(in));
         int session = Varints.getInt(in);
         Transaction transaction = new Transaction(id, client, session, Varints.get(in));
         sends(transaction, in);
@@ -471,7 +472,7 @@ public final class StateReader {
                 lane,
                 expirationMs,
                 subscriptionsBelow,
-                NO_VOLATILE_SUBSCRIPTION,
+                NO_TRANSIENT_SUBSCRIPTION,
                 sender));
     }
 
@@ -479,7 +480,7 @@ public final class StateReader {
         Subscription subscription = subscriptionOf(Varints.get(in));
         long key = Varints.get(in);
         long untilMs = Varints.getZigzag(in);
-        subscription.setRedeliveryDueMs(Subscription.laneOf(key), Subscription.sequenceOf(key), untilMs);
+        subscription.setRedeliveryDueMs(MessageKey.laneOf(key), MessageKey.sequenceOf(key), untilMs);
     }
 
     private void large(ByteBuffer in) {
@@ -530,8 +531,8 @@ public final class StateReader {
         return count;
     }
 
-    private Client clientOf(long number) {
-        Client client = state.attachments.clients.get(number);
+    private ClientState clientOf(long number) {
+        ClientState client = state.attachments.clients.get(number);
         client = client == null ? state.preparations.departed.get(number) : client;
         return existing(client, "client", number);
     }

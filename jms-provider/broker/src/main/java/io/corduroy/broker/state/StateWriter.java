@@ -1,6 +1,7 @@
 package io.corduroy.broker.state;
 
 import io.corduroy.broker.collection.CountMap;
+import io.corduroy.broker.collection.MessageKey;
 import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.lane.LaneBytes;
 import io.corduroy.broker.lane.LaneProgress;
@@ -17,23 +18,23 @@ import io.corduroy.broker.state.checkpoint.LaneWriter;
 import io.corduroy.broker.state.checkpoint.LanesPart;
 import io.corduroy.broker.state.checkpoint.ScheduleWriter;
 import io.corduroy.broker.state.checkpoint.SnapshotPart;
-import io.corduroy.broker.state.client.Client;
-import io.corduroy.broker.state.client.Producer;
+import io.corduroy.broker.state.client.ClientState;
+import io.corduroy.broker.state.client.ProducerSequences;
 import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.broker.state.destination.Subscription;
 import io.corduroy.broker.state.duplicate.DuplicateId;
 import io.corduroy.broker.state.kafka.ProducerRow;
 import io.corduroy.broker.state.kafka.StoredGroup;
-import io.corduroy.broker.state.message.Lanes;
 import io.corduroy.broker.state.message.LargeMessage;
 import io.corduroy.broker.state.message.LargeMessages;
-import io.corduroy.broker.state.transaction.Branches;
-import io.corduroy.broker.state.transaction.Decision;
-import io.corduroy.broker.state.transaction.Prepared;
+import io.corduroy.broker.state.transaction.CommitDecision;
+import io.corduroy.broker.state.transaction.PreparedTransaction;
 import io.corduroy.broker.state.transaction.Transaction;
 import io.corduroy.broker.state.transaction.TransactionName;
+import io.corduroy.broker.state.transaction.XaBranchTable;
 import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.protocol.BranchId;
+import io.corduroy.protocol.LaneRange;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -158,7 +159,7 @@ final class StateWriter extends ItemWriter {
         }
     }
 
-    private void client(Client client) {
+    private void client(ClientState client) {
         begin(ItemType.CLIENT, 3 * client.clientId().length() + 30 * client.outcomesBySession.size());
         Varints.put(out, client.number());
         out.putLong(client.instance().high()).putLong(client.instance().low());
@@ -172,7 +173,7 @@ final class StateWriter extends ItemWriter {
         });
     }
 
-    private void producer(Producer producer) {
+    private void producer(ProducerSequences producer) {
         long[] gaps = producer.gaps();
         begin(ItemType.PRODUCER, Varints.MAX_BYTES * gaps.length);
         Varints.put(out, producer.number());
@@ -239,8 +240,8 @@ final class StateWriter extends ItemWriter {
     }
 
     private void delayed(Subscription subscription) {
-        subscription.forEachResting(0, (key, untilMs) -> {
-            if (Subscription.laneOf(key) < Lanes.FIRST_TRANSIENT) {
+        subscription.forEachDelayedRedelivery(0, (key, untilMs) -> {
+            if (MessageKey.laneOf(key) < LaneRange.FIRST_TRANSIENT) {
                 begin(ItemType.REDELIVERY_DELAY, 0);
                 Varints.put(out, subscription.id());
                 Varints.put(out, key);
@@ -250,7 +251,7 @@ final class StateWriter extends ItemWriter {
     }
 
     private void lanes(Destination destination) {
-        for (int number = 0; number < Lanes.FIRST_TRANSIENT; number++) {
+        for (int number = 0; number < LaneRange.FIRST_TRANSIENT; number++) {
             Lane lane = destination.laneIfPresent(number);
             if (lane == null || lane.nextSequence() == 0) {
                 continue;
@@ -268,18 +269,18 @@ final class StateWriter extends ItemWriter {
 
     private LaneWriter.PagedLane paged(Destination destination, int number, Lane lane) {
         List<LaneWriter.PagedProgress> durable = new ArrayList<>(1);
-        List<LaneProgress> volatileNeeds = new ArrayList<>(0);
+        List<LaneProgress> transientNeeds = new ArrayList<>(0);
         for (Subscription each : destination.subscriptions()) {
             LaneProgress progress = state.lanes.progress(each, number);
             if (each.isDurable()) {
                 durable.add(LaneWriter.PagedProgress.of(each.id(), progress));
             } else if (progress.pendingCount() > 0) {
-                volatileNeeds.add(progress);
+                transientNeeds.add(progress);
             }
         }
         LaneBytes bytes = lane.bytes();
         boolean withBytes = bytes != null && bytes.countsAll() && Feature.BYTE_TOTALS.isAt(state.level);
-        return new LaneWriter.PagedLane(destination.id(), number, lane.image(volatileNeeds), durable, withBytes);
+        return new LaneWriter.PagedLane(destination.id(), number, lane.image(transientNeeds), durable, withBytes);
     }
 
     private LaneWriter.FrozenLane frozen(Destination destination, int number, Lane frozenLane) {
@@ -298,7 +299,7 @@ final class StateWriter extends ItemWriter {
         prepared(transaction);
     }
 
-    private void departed(Client client) {
+    private void departed(ClientState client) {
         begin(ItemType.DEPARTED, 3 * client.clientId().length());
         Varints.put(out, client.number());
         out.putLong(client.instance().high()).putLong(client.instance().low());
@@ -306,7 +307,7 @@ final class StateWriter extends ItemWriter {
     }
 
     private void prepared(Transaction transaction) {
-        Prepared prepared = transaction.prepared();
+        PreparedTransaction prepared = transaction.prepared();
         BranchId branch = prepared == null ? null : prepared.branch();
         if (prepared != null && branch != null) {
             begin(
@@ -319,19 +320,19 @@ final class StateWriter extends ItemWriter {
         } else if (prepared != null) {
             begin(ItemType.PREPARED, Varints.MAX_BYTES * prepared.others().size());
             Varints.put(out, transaction.id());
-            Varints.put(out, prepared.decider());
+            Varints.put(out, prepared.coordinator());
             partitions(prepared.others());
         }
     }
 
-    private void outcome(Branches.Outcome outcome) {
+    private void outcome(XaBranchTable.Outcome outcome) {
         begin(ItemType.BRANCH_OUTCOME, BranchFields.MAX_BYTES);
         BranchFields.put(out, outcome.state());
         Varints.put(out, outcome.number());
         BranchFields.put(out, outcome.branch());
     }
 
-    private void decision(Decision decision) {
+    private void decision(CommitDecision decision) {
         begin(ItemType.DECISION, Varints.MAX_BYTES * decision.others().size());
         Varints.put(out, decision.transaction());
         name(decision.name());
@@ -387,8 +388,8 @@ final class StateWriter extends ItemWriter {
         Varints.put(out, message.bodyBytes());
         Varints.put(out, references.size());
         references.forEach(this::reference);
-        for (int from = 0; from < message.pieces(); from += elementsPerItem()) {
-            chunks(message, from, Math.min(message.pieces(), from + elementsPerItem()));
+        for (int from = 0; from < message.chunks(); from += elementsPerItem()) {
+            chunks(message, from, Math.min(message.chunks(), from + elementsPerItem()));
         }
     }
 

@@ -14,12 +14,12 @@ import java.util.function.Consumer;
  */
 public final class TopicHistory {
 
-    private final Destinations destinations;
+    private final DestinationTable destinations;
     private final Set<String> deletedNames = new HashSet<>();
     private long knownDeletions;
     private Consumer<Destination> watcher = deleted -> {};
 
-    TopicHistory(Destinations destinations) {
+    TopicHistory(DestinationTable destinations) {
         this.destinations = destinations;
     }
 

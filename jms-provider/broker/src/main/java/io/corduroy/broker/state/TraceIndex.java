@@ -1,12 +1,12 @@
 package io.corduroy.broker.state;
 
+import io.corduroy.broker.index.BatchSpan;
 import io.corduroy.broker.index.RemovedEntries;
-import io.corduroy.broker.index.Span;
 import io.corduroy.broker.index.ZoneMap;
 import io.corduroy.broker.record.KafkaBatchRecord;
 import io.corduroy.broker.record.MessageRecord;
 import io.corduroy.broker.record.RecordType;
-import io.corduroy.broker.record.Settlement;
+import io.corduroy.broker.record.SettlementRecord;
 import io.corduroy.broker.record.Varints;
 import io.corduroy.broker.state.checkpoint.ItemType;
 import io.corduroy.broker.state.checkpoint.ItemWriter;
@@ -51,12 +51,12 @@ public final class TraceIndex {
     }
 
     /** Where a message's records may be. */
-    public List<Span> ofMessage(MessageIdentity id) {
+    public List<BatchSpan> ofMessage(MessageIdentity id) {
         return zones.find(keyOf(id.logId(), id.producer(), id.sequence()), numberOf(id.producer(), id.sequence()));
     }
 
     /** Where the records of a JMSMessageID may be, which is either ours or a sender's own. */
-    public List<Span> ofMessage(String id) {
+    public List<BatchSpan> ofMessage(String id) {
         SenderId foreign = SenderId.of(id);
         return MessageIdentity.parse(id)
                 .map(this::ofMessage)
@@ -64,12 +64,12 @@ public final class TraceIndex {
     }
 
     /** Where a subscription's records about an entry may be. */
-    public List<Span> ofEntry(int subscription, int lane, long sequence) {
+    public List<BatchSpan> ofEntry(int subscription, int lane, long sequence) {
         return zones.find(hash(subscription, lane), sequence);
     }
 
     /** Where a transaction may begin, be prepared or end. */
-    public List<Span> ofTransaction(long id) {
+    public List<BatchSpan> ofTransaction(long id) {
         return zones.find(TRANSACTIONS, id);
     }
 
@@ -124,8 +124,8 @@ public final class TraceIndex {
     /** Indexes any other record, given without its type; the buffer's position is unchanged. */
     void onRecord(int type, ByteBuffer body) {
         int start = body.position();
-        if (Settlement.isSettlement(type)) {
-            Settlement settlement = Settlement.read(type, body);
+        if (SettlementRecord.isSettlement(type)) {
+            SettlementRecord settlement = SettlementRecord.read(type, body);
             for (LaneRange range : settlement.ranges()) {
                 zones.add(
                         hash(settlement.subscription(), range.lane()),

@@ -3,27 +3,10 @@
  * a record is deterministic and cannot reject it. Only the partition's thread uses these classes, except for snapshots
  * and their writers, which run on the checkpoint thread.
  *
- * <p>{@link io.corduroy.broker.state.PartitionState} is the entry point. The other types, by job:
- *
- * <ul>
- *   <li>Clients: ClientTable, Client, Producer, Promises, DispatchHistory, AccessState.
- *   <li>Destinations and routing: Destinations, Destination, SubscriptionTable, Subscription, TopicRoutes,
- *       TopicHistory, Traffic.
- *   <li>Storing messages: MessageApplier, Enqueuer, Lanes, Schedules, LargeMessages, DuplicateDetector and its
- *       DuplicateWindow.
- *   <li>Consuming them: SettlementApplier, Moves, Origins, VolatileChanges.
- *   <li>Selectors: SelectorView, SelectorProgress, SelectorBudget, FanOutBudget, UnfilteredWatcher, Recipients.
- *   <li>Transactions: OpenTransactions, Transaction, Preparations, Decision, Branches.
- *   <li>Streams: AppendedBatches, StreamIndex, StableOffsets.
- *   <li>Kafka clients: StoredGroups, TransactionalIds and JoinedProducers, which released methods of PartitionState
- *       return. Producers' sequences and groups' offsets are in {@link io.corduroy.broker.state.kafka}.
- *   <li>Retention and replay: Retention, RetentionHorizons, Replays, Forks, TraceIndex.
- *   <li>Administrative operations: OperationState.
- *   <li>Disk and heap use: Liveness, RecordReferences, Holders, Footprint.
- *   <li>Checkpoints: StateReader, StateSnapshot, and the writers that need this package's fields. The format and the
- *       other writers are in {@link io.corduroy.broker.state.checkpoint}.
- *   <li>Primitive maps: LongKeyTable, NumberMap, CountMap.
- * </ul>
+ * <p>{@link io.corduroy.broker.state.PartitionState} is the entry point, and {@code RecordRouter} passes each record to
+ * the class that applies it. This package has those classes, the tables of clients and destinations, and the reader and
+ * writer of checkpoints. The subpackages have the objects in the tables. Code outside may read those objects, but
+ * changes them only by appending a record, or through {@code TransientChanges}.
  *
  * <p>Internal; not a supported API.
  */

@@ -3,7 +3,7 @@ package io.corduroy.broker.storage;
 import io.corduroy.broker.lane.LaneMemory;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.StateMismatch;
-import io.corduroy.broker.state.message.Liveness;
+import io.corduroy.broker.state.message.LiveRecordCounter;
 import io.corduroy.log.LogConfig;
 import io.corduroy.log.OpenedLog;
 import io.corduroy.log.PartitionLog;
@@ -12,7 +12,10 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.function.Consumer;
 
-/** Compares all facts that the newest checkpoint of a stopped log stores twice. It changes no file, and blocks on the disk. */
+/**
+ * Compares all values that the newest checkpoint of a stopped log stores twice. It changes no file, and blocks on the
+ * disk.
+ */
 public final class CheckpointCheck {
     private static final int ENTRIES_PER_CHUNK = 4_096;
 
@@ -23,7 +26,7 @@ public final class CheckpointCheck {
         OpenedLog opened = PartitionLog.open(new UnchangedStorage(directory), LogConfig.durable());
         PartitionLog log = opened.log();
         try {
-            Liveness live = new LogLiveness(log);
+            LiveRecordCounter live = new LogLiveness(log);
             PartitionState state = new PartitionState(live, live, new LaneMemory(0, ENTRIES_PER_CHUNK, log::read));
             state.audit().reportTo(found);
             new StateRecovery(partition, log, state).restore(opened, entry -> {}, true);

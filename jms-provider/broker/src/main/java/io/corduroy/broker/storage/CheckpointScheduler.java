@@ -1,9 +1,9 @@
 package io.corduroy.broker.storage;
 
-import io.corduroy.broker.port.Effects;
+import io.corduroy.broker.port.PartitionEffects;
 import io.corduroy.broker.port.PartitionSettings;
 import io.corduroy.broker.port.ReplicaView;
-import io.corduroy.broker.state.Footprint;
+import io.corduroy.broker.state.HeapFootprint;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.StateSnapshot;
 import io.corduroy.log.Admission;
@@ -38,9 +38,9 @@ final class CheckpointScheduler {
     private final PartitionSettings config;
     private final PartitionLog log;
     private final PartitionState state;
-    private final Effects shell;
+    private final PartitionEffects shell;
     private final ReplicaView replication;
-    private final Footprint footprint;
+    private final HeapFootprint footprint;
     private long pagingStepBytes;
     private @Nullable StateSnapshot running;
     private long lastStateBytes;
@@ -54,13 +54,17 @@ final class CheckpointScheduler {
     private int savedLevel;
 
     CheckpointScheduler(
-            PartitionSettings config, PartitionLog log, PartitionState state, Effects shell, ReplicaView replication) {
+            PartitionSettings config,
+            PartitionLog log,
+            PartitionState state,
+            PartitionEffects shell,
+            ReplicaView replication) {
         this.config = config;
         this.log = log;
         this.state = state;
         this.shell = shell;
         this.replication = replication;
-        this.footprint = new Footprint(state);
+        this.footprint = new HeapFootprint(state);
         resize(config.memoryBytes());
     }
 

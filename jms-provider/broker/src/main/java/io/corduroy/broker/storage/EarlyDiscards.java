@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class EarlyDiscards {
     private static final Logger LOG = LoggerFactory.getLogger(EarlyDiscards.class);
-    private static final int LANES = LaneRange.FIRST_VOLATILE;
+    private static final int LANES = LaneRange.FIRST_TRANSIENT;
     private static final long[] NONE = {};
 
     private final int partition;

@@ -1,9 +1,9 @@
 package io.corduroy.broker.storage;
 
 import io.corduroy.broker.journal.Journal;
-import io.corduroy.broker.port.Effects;
 import io.corduroy.broker.port.LogKind;
-import io.corduroy.broker.port.Logs;
+import io.corduroy.broker.port.PartitionEffects;
+import io.corduroy.broker.port.PartitionLogs;
 import io.corduroy.log.FlushTask;
 import io.corduroy.log.PartitionLog;
 
@@ -15,9 +15,9 @@ public final class FlushScheduler {
     /** Bounds how much a power failure can lose under the weaker durability policies. */
     private static final int FSYNC_INTERVAL_MS = 1_000;
 
-    private final Logs logs;
+    private final PartitionLogs logs;
     private final Journal journal;
-    private final Effects shell;
+    private final PartitionEffects shell;
     private long nextFsyncMs;
     private final boolean replicated;
     private final boolean fsyncRequired;
@@ -32,7 +32,8 @@ public final class FlushScheduler {
      * @param replicated whether the log has other replicas
      * @param fsyncing whether only fsynced records count toward the quorum
      */
-    public FlushScheduler(Logs logs, Journal journal, Effects shell, boolean replicated, boolean fsyncing) {
+    public FlushScheduler(
+            PartitionLogs logs, Journal journal, PartitionEffects shell, boolean replicated, boolean fsyncing) {
         this.replicated = replicated;
         this.fsyncRequired = fsyncing;
         this.logs = logs;
@@ -50,7 +51,7 @@ public final class FlushScheduler {
         if (following) {
             PartitionLog log = logs.durable();
             boolean fsyncDue = isFsyncDue(log);
-            FlushTask task = fsyncRequired || fsyncDue ? log.takeForcedFlush() : log.takeFlush();
+            FlushTask task = fsyncRequired || fsyncDue ? log.takeFsyncFlush() : log.takeFlush();
             if (task != null) {
                 nextFsyncMs = fsyncDue ? journal.nowMs() + FSYNC_INTERVAL_MS : nextFsyncMs;
                 shell.submitFlush(LogKind.DURABLE, task);
@@ -74,7 +75,7 @@ public final class FlushScheduler {
             sealIfQuorumWaits(log);
             task = log.takeFlushOfSealed(fsync);
         } else if (fsyncDue || mayEndInMembershipRecord(log) || journal.isFlushDue()) {
-            task = fsync ? log.takeForcedFlush() : log.takeFlush();
+            task = fsync ? log.takeFsyncFlush() : log.takeFlush();
             sealIfQuorumWaits(log);
         }
         if (task != null) {
@@ -104,7 +105,7 @@ public final class FlushScheduler {
 
     /** Whether the periodic fsync is due. */
     private boolean isFsyncDue(PartitionLog log) {
-        return log.forcedPosition() < log.writtenPosition() && journal.nowMs() >= nextFsyncMs;
+        return log.fsyncedPosition() < log.writtenPosition() && journal.nowMs() >= nextFsyncMs;
     }
 
     /**

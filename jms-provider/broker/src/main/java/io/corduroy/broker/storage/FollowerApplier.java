@@ -1,7 +1,7 @@
 package io.corduroy.broker.storage;
 
-import io.corduroy.broker.port.Effects;
 import io.corduroy.broker.port.LogKind;
+import io.corduroy.broker.port.PartitionEffects;
 import io.corduroy.broker.port.ReplicaView;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.tuning.Threshold;
@@ -15,7 +15,7 @@ public final class FollowerApplier {
     private final PartitionState state;
     private final ReplicaView replication;
     private final LogMaintenance maintenance;
-    private final Effects shell;
+    private final PartitionEffects shell;
     private boolean reading;
 
     public FollowerApplier(
@@ -23,7 +23,7 @@ public final class FollowerApplier {
             PartitionState state,
             ReplicaView replication,
             LogMaintenance maintenance,
-            Effects shell) {
+            PartitionEffects shell) {
         this.log = log;
         this.state = state;
         this.replication = replication;

@@ -1,7 +1,7 @@
 package io.corduroy.broker.storage;
 
 import io.corduroy.broker.state.PartitionState;
-import io.corduroy.broker.state.transaction.Prepared;
+import io.corduroy.broker.state.transaction.PreparedTransaction;
 import io.corduroy.broker.state.transaction.TransactionName;
 import io.corduroy.protocol.BranchId;
 import io.corduroy.protocol.ClientInstanceId;
@@ -32,13 +32,13 @@ public final class IncompleteBranches {
     private long endMs;
 
     /** By partition, starting with the first. */
-    private final List<Map<TransactionName, Prepared>> prepared = new ArrayList<>();
+    private final List<Map<TransactionName, PreparedTransaction>> prepared = new ArrayList<>();
 
     /** Adds the next partition at the cut. The state is not kept. */
     public void add(PartitionState state) {
-        Map<TransactionName, Prepared> parts = new LinkedHashMap<>();
+        Map<TransactionName, PreparedTransaction> parts = new LinkedHashMap<>();
         state.transactions().forEach(transaction -> {
-            Prepared part = transaction.prepared();
+            PreparedTransaction part = transaction.prepared();
             if (part != null) {
                 parts.put(transaction.name(), part);
             } else {

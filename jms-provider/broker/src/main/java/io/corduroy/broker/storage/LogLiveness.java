@@ -1,10 +1,10 @@
 package io.corduroy.broker.storage;
 
-import io.corduroy.broker.state.message.Liveness;
+import io.corduroy.broker.state.message.LiveRecordCounter;
 import io.corduroy.log.PartitionLog;
 
 /** Counts live records in a log's segments. */
-public record LogLiveness(PartitionLog log) implements Liveness {
+public record LogLiveness(PartitionLog log) implements LiveRecordCounter {
     @Override
     public void addLive(long batchPosition) {
         log.addLive(batchPosition);

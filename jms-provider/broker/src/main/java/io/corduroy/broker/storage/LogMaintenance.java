@@ -2,9 +2,9 @@ package io.corduroy.broker.storage;
 
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.journal.PartitionContext;
-import io.corduroy.broker.port.Effects;
 import io.corduroy.broker.port.LogKind;
-import io.corduroy.broker.port.Logs;
+import io.corduroy.broker.port.PartitionEffects;
+import io.corduroy.broker.port.PartitionLogs;
 import io.corduroy.broker.port.ReplicaView;
 import io.corduroy.log.CheckpointTask;
 import io.corduroy.log.MaintenanceTask;
@@ -18,17 +18,18 @@ public final class LogMaintenance {
     /** A reserve segment has to be recycled before the next one is full. */
     private static final int ROUNDS_PER_RESERVE_SEGMENT = 8;
 
-    private final Logs logs;
+    private final PartitionLogs logs;
     private final Journal journal;
     private final MirrorRetention mirrors;
-    private final Effects shell;
+    private final PartitionEffects shell;
     private final CheckpointScheduler checkpointing;
-    private final Relocation relocation;
-    private final Relocation transientRelocation;
+    private final RecordRelocator relocation;
+    private final RecordRelocator transientRelocation;
     private long nextRoundMs;
     private long nextRoundBytes;
 
-    public LogMaintenance(PartitionContext context, Logs logs, ReplicaView replication, EarlyDiscards discards) {
+    public LogMaintenance(
+            PartitionContext context, PartitionLogs logs, ReplicaView replication, EarlyDiscards discards) {
         this.logs = logs;
         this.journal = context.journal();
         mirrors = new MirrorRetention(logs.durable(), context.state().mirrors(), context.shell());
@@ -36,9 +37,10 @@ public final class LogMaintenance {
         checkpointing = new CheckpointScheduler(context.config(), logs.durable(), context.state(), shell, replication);
         long pace = context.config().relocationBytesPerSecond();
         SpaceRecovery recovery = new SpaceRecovery(logs.durable(), journal, discards);
-        relocation = new Relocation(LogKind.DURABLE, logs.durable(), context.state(), journal, shell, pace, recovery);
-        transientRelocation =
-                new Relocation(LogKind.TRANSIENT, logs.transientLog(), context.state(), journal, shell, pace, null);
+        relocation =
+                new RecordRelocator(LogKind.DURABLE, logs.durable(), context.state(), journal, shell, pace, recovery);
+        transientRelocation = new RecordRelocator(
+                LogKind.TRANSIENT, logs.transientLog(), context.state(), journal, shell, pace, null);
     }
 
     /**

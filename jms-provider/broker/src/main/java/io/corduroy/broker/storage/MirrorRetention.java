@@ -1,6 +1,6 @@
 package io.corduroy.broker.storage;
 
-import io.corduroy.broker.port.Effects;
+import io.corduroy.broker.port.PartitionEffects;
 import io.corduroy.broker.state.MirrorState;
 import io.corduroy.log.PartitionLog;
 
@@ -17,9 +17,9 @@ public final class MirrorRetention {
 
     private final PartitionLog log;
     private final MirrorState mirrors;
-    private final Effects shell;
+    private final PartitionEffects shell;
 
-    MirrorRetention(PartitionLog log, MirrorState mirrors, Effects shell) {
+    MirrorRetention(PartitionLog log, MirrorState mirrors, PartitionEffects shell) {
         this.log = log;
         this.mirrors = mirrors;
         this.shell = shell;

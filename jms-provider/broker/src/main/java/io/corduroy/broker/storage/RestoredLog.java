@@ -4,7 +4,7 @@ import io.corduroy.broker.lane.LaneMemory;
 import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.broker.record.RecordWriter;
 import io.corduroy.broker.state.PartitionState;
-import io.corduroy.broker.state.message.Liveness;
+import io.corduroy.broker.state.message.LiveRecordCounter;
 import io.corduroy.broker.tuning.Tuning;
 import io.corduroy.log.Durability;
 import io.corduroy.log.FlushTask;
@@ -64,7 +64,7 @@ public final class RestoredLog {
             int partition, OpenedLog opened, long laneMemoryBytes, int entriesPerChunk, Tuning tuning)
             throws IOException {
         PartitionLog log = opened.log();
-        Liveness live = new LogLiveness(log); // a log has no record of the transient one
+        LiveRecordCounter live = new LogLiveness(log); // a log has no record of the transient one
         PartitionState state =
                 new PartitionState(live, live, new LaneMemory(laneMemoryBytes, entriesPerChunk, tuning, log::read));
         new StateRecovery(partition, log, state).run(opened);
@@ -72,14 +72,14 @@ public final class RestoredLog {
     }
 
     /** Marks a mirror's log that is about to serve clients. */
-    public static void promote(OpenedLog opened, Promotion kind, Collection<BranchId> toRollBack, long nowMs)
+    public static void promote(OpenedLog opened, PromotionKind kind, Collection<BranchId> toRollBack, long nowMs)
             throws IOException {
         List<Function<RecordWriter, ByteBuffer>> records = new ArrayList<>(List.of(RecordWriter::promoted));
-        if (kind != Promotion.SWITCH) {
+        if (kind != PromotionKind.SWITCH) {
             records.add(write -> write.restored(nowMs));
         }
         int skippedEpochs =
-                kind == Promotion.REHEARSAL ? MetadataImage.FEW_SKIPPED_EPOCHS : MetadataImage.SKIPPED_EPOCHS;
+                kind == PromotionKind.REHEARSAL ? MetadataImage.FEW_SKIPPED_EPOCHS : MetadataImage.SKIPPED_EPOCHS;
         append(opened, nowMs, skippedEpochs, records, toRollBack);
     }
 
@@ -97,19 +97,19 @@ public final class RestoredLog {
         log.beginEpoch(log.epoch() + skippedEpochs);
         RecordWriter write = new RecordWriter();
         try {
-            log.append(nowMs, write.levelRaised(ClusterLevel.L3), Durability.FORCED);
+            log.append(nowMs, write.levelRaised(ClusterLevel.L3), Durability.FSYNCED);
             for (Function<RecordWriter, ByteBuffer> record : records) {
-                log.append(nowMs, record.apply(write), Durability.FORCED);
+                log.append(nowMs, record.apply(write), Durability.FSYNCED);
                 makeRoom(log, nowMs);
             }
             for (BranchId branch : toRollBack) {
                 LOG.warn("rolling back an XA branch that the copy has only in part: branch={}", branch);
-                log.append(nowMs, write.branchDecided(BranchState.ROLLED_BACK, 0, branch), Durability.FORCED);
+                log.append(nowMs, write.branchDecided(BranchState.ROLLED_BACK, 0, branch), Durability.FSYNCED);
             }
         } catch (LogFullException e) {
             throw new IOException("cannot record the restore: " + e.getMessage(), e);
         }
-        for (FlushTask task = log.takeForcedFlush(); task != null; task = log.takeForcedFlush()) {
+        for (FlushTask task = log.takeFsyncFlush(); task != null; task = log.takeFsyncFlush()) {
             log.onFlushed(task.run());
         }
     }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses the segment to free while the disk is full. A relocation that stopped halfway would pin the reserve and free
- * nothing, so {@link Relocation} first makes a {@link Trial}, which only adds up what it would append.
+ * nothing, so {@link RecordRelocator} first makes a {@link Trial}, which only adds up what it would append.
  *
  * <p>A round tries a few segments: the sparsest, and the next ones of a walk through the whole log. If none can be freed
  * without loss, it tries the oldest again without the messages that are {@link EarlyDiscards}. The first success ends it.

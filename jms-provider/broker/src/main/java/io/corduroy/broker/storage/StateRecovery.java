@@ -40,7 +40,7 @@ public final class StateRecovery {
     /**
      * Reads the checkpoint only.
      *
-     * @param replicas receives the entry that belongs to {@code Replication}
+     * @param replicas receives the entry that belongs to {@code ReplicationStatus}
      */
     public void restore(OpenedLog opened, Consumer<ByteBuffer> replicas) throws IOException {
         restore(opened, replicas, false);
@@ -60,7 +60,7 @@ public final class StateRecovery {
             if (!reader.hasEnded()) {
                 throw new IllegalStateException("the checkpoint of partition " + partition + " ends too early");
             }
-            forgetVolatileNeeds();
+            forgetTransientNeeds();
             state.audit().onRestored(log, auditsAll);
         }
     }
@@ -81,7 +81,7 @@ public final class StateRecovery {
     }
 
     /** Releases the records that only non-durable subscriptions needed at the time of the checkpoint. */
-    private void forgetVolatileNeeds() {
+    private void forgetTransientNeeds() {
         List<SegmentInfo> segments = log.segments();
         long[] needed = new long[segments.size()];
         state.holders().visitNeeds((lowest, highest, count) -> {

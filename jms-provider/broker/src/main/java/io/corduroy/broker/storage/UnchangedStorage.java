@@ -55,7 +55,7 @@ public record UnchangedStorage(Storage real) implements Storage {
     public void delete(String name) {}
 
     @Override
-    public void forceDirectory() {}
+    public void fsyncDirectory() {}
 
     @Override
     public void close() {}
@@ -80,7 +80,7 @@ public record UnchangedStorage(Storage real) implements Storage {
         public void write(long offset, List<ByteBuffer> sources) {}
 
         @Override
-        public void force() {}
+        public void fsync() {}
 
         @Override
         public void close() throws IOException {

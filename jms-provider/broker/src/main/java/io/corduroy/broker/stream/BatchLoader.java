@@ -2,9 +2,9 @@ package io.corduroy.broker.stream;
 
 import io.corduroy.broker.delivery.Dispatcher;
 import io.corduroy.broker.lane.Lane;
-import io.corduroy.broker.port.Effects;
 import io.corduroy.broker.port.LogKind;
 import io.corduroy.broker.port.MessageLog;
+import io.corduroy.broker.port.PartitionEffects;
 import io.corduroy.broker.record.KafkaBatchRecord;
 import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.log.PartitionLog;
@@ -27,7 +27,7 @@ final class BatchLoader {
 
     private final PartitionLog log;
     private final Dispatcher dispatcher;
-    private final Effects shell;
+    private final PartitionEffects shell;
     private final int readAheadBytes;
     final LogWindows windows;
 
@@ -38,7 +38,7 @@ final class BatchLoader {
 
     private final ArrayDeque<Long> startsByAge = new ArrayDeque<>();
 
-    BatchLoader(PartitionLog log, Dispatcher dispatcher, Effects shell, int readAheadBytes) {
+    BatchLoader(PartitionLog log, Dispatcher dispatcher, PartitionEffects shell, int readAheadBytes) {
         this.log = log;
         this.dispatcher = dispatcher;
         this.shell = shell;

@@ -5,9 +5,9 @@ import io.corduroy.broker.delivery.Dispatcher;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.journal.PartitionContext;
 import io.corduroy.broker.lane.Lane;
-import io.corduroy.broker.port.Effects;
 import io.corduroy.broker.port.LogKind;
-import io.corduroy.broker.state.Footprint;
+import io.corduroy.broker.port.PartitionEffects;
+import io.corduroy.broker.state.HeapFootprint;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.broker.state.selector.SelectorBudget;
@@ -62,7 +62,7 @@ public final class StreamReads {
     private final PartitionState state;
     private final Journal journal;
     private final PartitionLog log;
-    private final Effects shell;
+    private final PartitionEffects shell;
     private final BatchLoader loader;
     private final FailedDecodings undecodable;
     private final Access access;
@@ -259,7 +259,7 @@ public final class StreamReads {
 
     /** A read with a long selector counts as several requests. */
     private static int weightOf(ClientFrame.Read command) {
-        return 1 + (int) (Footprint.selectorBytes(command.selector()) / REQUEST_BYTES);
+        return 1 + (int) (HeapFootprint.selectorBytes(command.selector()) / REQUEST_BYTES);
     }
 
     private void release(AttachedClient.LinkSide link, int weight) {

@@ -1,6 +1,6 @@
 package io.corduroy.broker.timer;
 
-import io.corduroy.broker.state.Footprint;
+import io.corduroy.broker.state.HeapFootprint;
 import io.corduroy.broker.state.PartitionState;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,7 +36,7 @@ final class DeliveryCountLimit {
 
     /** With the reserve, counts stay below the part of the message index at which sends are rejected. */
     void resize(long memoryBytes) {
-        limit = Math.max(MIN_COUNTS, memoryBytes / 32 * 3 / Footprint.DELIVERY_COUNT_BYTES);
+        limit = Math.max(MIN_COUNTS, memoryBytes / 32 * 3 / HeapFootprint.DELIVERY_COUNT_BYTES);
     }
 
     void lift() {

@@ -3,8 +3,8 @@ package io.corduroy.broker.timer;
 import io.corduroy.broker.delivery.Dispatcher;
 import io.corduroy.broker.delivery.RangeBuilder;
 import io.corduroy.broker.delivery.SubscriptionDelivery;
+import io.corduroy.broker.destination.AdmissionControl;
 import io.corduroy.broker.destination.DeadLetterRouter;
-import io.corduroy.broker.destination.Quotas;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.lane.LaneBytes;
 import io.corduroy.broker.lane.LaneProgress;
@@ -12,7 +12,7 @@ import io.corduroy.broker.limit.WarningRate;
 import io.corduroy.broker.record.MoveReason;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.destination.Destination;
-import io.corduroy.broker.state.destination.Load;
+import io.corduroy.broker.state.destination.MessageLoad;
 import io.corduroy.broker.state.destination.Subscription;
 import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.protocol.LaneRange;
@@ -31,7 +31,7 @@ public final class DropOldest {
 
     /** The lanes of one priority, in the order in which they lose messages. */
     private static final List<Integer> FIRST_LANES =
-            List.of(LaneRange.FIRST_VOLATILE, LaneRange.FIRST_PERSISTENT_FOR_NOBODY, 0);
+            List.of(LaneRange.FIRST_TRANSIENT, LaneRange.FIRST_PERSISTENT_FOR_NOBODY, 0);
 
     private final PartitionState state;
     private final Journal journal;
@@ -68,7 +68,7 @@ public final class DropOldest {
     boolean run() {
         if (!begun) {
             begun = true;
-            state.volatileChanges().watchOverflowing(toCheck::add);
+            state.transientChanges().watchOverflowing(toCheck::add);
         }
         if (journal.isAltering()) { // the limit may be about to rise
             return false;
@@ -89,13 +89,13 @@ public final class DropOldest {
 
     /** What a subscription holds beyond its limits. The last message stays, however large it is. */
     private static final class Excess {
-        final Load kept;
+        final MessageLoad kept;
         final boolean isOfCount;
         final int atMost;
-        Load waiting;
+        MessageLoad waiting;
         int dropped;
 
-        Excess(Load waiting, Load kept, int atMost) {
+        Excess(MessageLoad waiting, MessageLoad kept, int atMost) {
             this.waiting = waiting;
             this.kept = kept;
             this.atMost = atMost;
@@ -111,8 +111,8 @@ public final class DropOldest {
     /** Returns how many messages it has dropped. */
     private int trim(Subscription subscription, int atMost) {
         state.countVisits(1);
-        Load kept = Quotas.keptAtMost(subscription);
-        Load pending = subscription.pending();
+        MessageLoad kept = AdmissionControl.keptAtMost(subscription);
+        MessageLoad pending = subscription.pending();
         // After a failover, messages that reconnecting consumers hold look like waiting ones.
         if ((pending.count() <= kept.count() && pending.bytes() <= kept.bytes())
                 || dispatcher.isWithholding(subscription)) {
@@ -141,8 +141,8 @@ public final class DropOldest {
      * Without the messages that the selector has yet to see, or that are beyond the stable offset. Bytes that are not counted yet
      * are missing too, so the result is never too high.
      */
-    private Load waiting(Subscription subscription) {
-        Load sum = Load.NONE;
+    private MessageLoad waiting(Subscription subscription) {
+        MessageLoad sum = MessageLoad.NONE;
         for (int lane = 0; lane < LaneRange.LANES; lane++) {
             LaneProgress progress = subscription.lane(lane);
             if (progress != null) {
@@ -185,7 +185,7 @@ public final class DropOldest {
         }
         List<LaneRange> ranges = found.build();
         if (!ranges.isEmpty()) {
-            ranges.forEach(range -> state.volatileChanges().take(subscription, range));
+            ranges.forEach(range -> state.transientChanges().take(subscription, range));
             removals.remove(MoveReason.OVERFLOW, "", subscription, ranges);
         }
     }

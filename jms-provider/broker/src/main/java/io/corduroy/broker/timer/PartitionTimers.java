@@ -11,24 +11,24 @@ public final class PartitionTimers {
 
     private final PartitionState state;
     private final Journal journal;
-    private final Redelivery redelivery;
+    private final RedeliveryHandler redelivery;
     private final SelectorSweep selectors;
-    private final Expiry expiry;
+    private final ExpiryScanner expiry;
     private final DropOldest dropOldest;
     private final RetentionSweep retention;
-    private final Measurement measure;
+    private final LengthScanner measure;
     private final DueMessages due;
 
     public PartitionTimers(
             PartitionState state,
             Journal journal,
             DueMessages due,
-            Redelivery redelivery,
+            RedeliveryHandler redelivery,
             SelectorSweep selectors,
-            Expiry expiry,
+            ExpiryScanner expiry,
             DropOldest dropOldest,
             RetentionSweep retention,
-            Measurement measure) {
+            LengthScanner measure) {
         this.state = state;
         this.journal = journal;
         this.redelivery = redelivery;
@@ -56,7 +56,7 @@ public final class PartitionTimers {
         more |= measure.run();
         state.releaseTransient(wallClockMs, state.tuning().get(Threshold.TIMED_PER_TURN));
         more |= dropOldest.run();
-        more |= state.volatileChanges().releaseEnded();
+        more |= state.transientChanges().releaseEnded();
         return more || state.nextTransientDueMs() <= wallClockMs;
     }
 

@@ -20,7 +20,7 @@ import java.util.Arrays;
 public final class RetentionSweep {
     private static final int INTERVAL_MS = 1_000;
 
-    private static final int LANES = LaneRange.FIRST_VOLATILE;
+    private static final int LANES = LaneRange.FIRST_TRANSIENT;
 
     private final EarlyDiscards early;
     private final PartitionState state;

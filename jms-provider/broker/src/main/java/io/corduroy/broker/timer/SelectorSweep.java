@@ -10,8 +10,8 @@ import io.corduroy.broker.record.MessageRecord;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.destination.Subscription;
 import io.corduroy.broker.state.selector.SelectorBudget;
-import io.corduroy.broker.state.selector.SelectorProgress.Verdict;
 import io.corduroy.broker.state.selector.SelectorProgress;
+import io.corduroy.broker.state.selector.SelectorProgress.Verdict;
 import io.corduroy.broker.state.selector.SelectorView;
 import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.log.RecordBatch;
@@ -31,7 +31,7 @@ public final class SelectorSweep implements Dispatcher.ReadWaiter {
     private final PartitionState state;
     private final DeliveryPort port;
     private final ReadAhead ahead;
-    private final Discards discards;
+    private final RejectedMessageRemover discards;
     private final MessageRecord message = new MessageRecord();
     private final SelectorView view = new SelectorView();
     private final SelectorBudget budget;
@@ -63,7 +63,7 @@ public final class SelectorSweep implements Dispatcher.ReadWaiter {
         budget = new SelectorBudget(state.tuning());
         this.port = port;
         this.ahead = dispatcher.readAhead(this);
-        this.discards = new Discards(state, journal);
+        this.discards = new RejectedMessageRemover(state, journal);
     }
 
     /** An earlier leader's progress is not recorded, so a new one scans the whole backlog. */
@@ -77,7 +77,7 @@ public final class SelectorSweep implements Dispatcher.ReadWaiter {
                 }
             }
         });
-        state.volatileChanges().watchUnfiltered(this::add);
+        state.transientChanges().watchUnfiltered(this::add);
     }
 
     private void add(Subscription subscription, int lane, long from) {

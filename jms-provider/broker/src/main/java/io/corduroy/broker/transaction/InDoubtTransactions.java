@@ -5,10 +5,10 @@ import io.corduroy.broker.collection.NumberMap;
 import io.corduroy.broker.delivery.Dispatcher;
 import io.corduroy.broker.delivery.SubscriptionDelivery;
 import io.corduroy.broker.journal.Journal;
-import io.corduroy.broker.port.Effects;
+import io.corduroy.broker.port.PartitionEffects;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.destination.Subscription;
-import io.corduroy.broker.state.transaction.Prepared;
+import io.corduroy.broker.state.transaction.PreparedTransaction;
 import io.corduroy.broker.state.transaction.Transaction;
 import io.corduroy.broker.state.transaction.TransactionName;
 import io.corduroy.broker.timer.PartitionTimers;
@@ -35,7 +35,7 @@ public final class InDoubtTransactions {
 
     private final PartitionState state;
     private final Journal journal;
-    private final Effects shell;
+    private final PartitionEffects shell;
     private final Dispatcher dispatcher;
     private long graceMs;
     /** By the partition's number of the transaction. */
@@ -82,7 +82,7 @@ public final class InDoubtTransactions {
         }
     }
 
-    public InDoubtTransactions(PartitionState state, Journal journal, Effects shell, Dispatcher dispatcher) {
+    public InDoubtTransactions(PartitionState state, Journal journal, PartitionEffects shell, Dispatcher dispatcher) {
         this.dispatcher = dispatcher;
         this.state = state;
         this.journal = journal;
@@ -93,7 +93,7 @@ public final class InDoubtTransactions {
     public void onEpochStarted(long graceMs, Function<Transaction, TransactionDraft> drafts) {
         this.graceMs = graceMs;
         state.transactions().forEach(open -> {
-            Prepared prepared = open.prepared();
+            PreparedTransaction prepared = open.prepared();
             if (prepared != null && prepared.branch() != null) {
                 add(drafts.apply(open));
             } else if (prepared != null && !prepared.isDecidedHere()) {
@@ -226,9 +226,9 @@ public final class InDoubtTransactions {
 
     /** Confirms an applied commit to the coordinator. */
     void onCommitted(Transaction transaction) {
-        Prepared prepared = transaction.prepared();
+        PreparedTransaction prepared = transaction.prepared();
         if (prepared != null && !prepared.isDecidedHere()) {
-            confirm(prepared.decider(), transaction.name());
+            confirm(prepared.coordinator(), transaction.name());
         }
     }
 

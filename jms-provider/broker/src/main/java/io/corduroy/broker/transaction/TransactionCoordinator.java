@@ -2,10 +2,10 @@ package io.corduroy.broker.transaction;
 
 import io.corduroy.broker.collection.NumberMap;
 import io.corduroy.broker.journal.Journal;
-import io.corduroy.broker.port.Effects;
-import io.corduroy.broker.state.Preparations;
-import io.corduroy.broker.state.transaction.Decision;
-import io.corduroy.broker.state.transaction.Prepared;
+import io.corduroy.broker.port.PartitionEffects;
+import io.corduroy.broker.state.TwoPhaseCommitState;
+import io.corduroy.broker.state.transaction.CommitDecision;
+import io.corduroy.broker.state.transaction.PreparedTransaction;
 import io.corduroy.broker.state.transaction.Transaction;
 import io.corduroy.broker.state.transaction.TransactionName;
 import io.corduroy.broker.timer.PartitionTimers;
@@ -24,9 +24,9 @@ public final class TransactionCoordinator {
 
     private static final int FORGET_AFTER_MS = 1_000;
 
-    private final Preparations preparations;
+    private final TwoPhaseCommitState preparations;
     private final Journal journal;
-    private final Effects shell;
+    private final PartitionEffects shell;
     private final NumberMap<Unconfirmed> unconfirmed = new NumberMap<>();
     private final List<Long> toForget = new ArrayList<>();
     /** Appended and not yet applied; for look-ups only. */
@@ -37,18 +37,18 @@ public final class TransactionCoordinator {
 
     /** A commit that some participants have not confirmed. */
     private static final class Unconfirmed {
-        final Decision decision;
+        final CommitDecision decision;
         final List<Integer> by;
         long tellAtMs;
 
-        Unconfirmed(Decision decision, long tellAtMs) {
+        Unconfirmed(CommitDecision decision, long tellAtMs) {
             this.decision = decision;
             this.by = new ArrayList<>(decision.others());
             this.tellAtMs = tellAtMs;
         }
     }
 
-    public TransactionCoordinator(Preparations preparations, Journal journal, Effects shell) {
+    public TransactionCoordinator(TwoPhaseCommitState preparations, Journal journal, PartitionEffects shell) {
         this.preparations = preparations;
         this.journal = journal;
         this.shell = shell;
@@ -59,16 +59,16 @@ public final class TransactionCoordinator {
         preparations.decisions().forEach(decision -> remind(decision, journal.nowMs()));
     }
 
-    private void remind(Decision decision, long tellAtMs) {
+    private void remind(CommitDecision decision, long tellAtMs) {
         unconfirmed.put(decision.transaction(), new Unconfirmed(decision, tellAtMs));
         nextTellMs = Math.min(nextTellMs, tellAtMs);
     }
 
     /** The client notifies the participants of an applied commit. This partition resends it if they do not confirm. */
     void onCommitted(Transaction transaction) {
-        Decision decision = preparations.decisions().get(transaction.id());
+        CommitDecision decision = preparations.decisions().get(transaction.id());
         if (decision != null) {
-            Prepared prepared = transaction.prepared();
+            PreparedTransaction prepared = transaction.prepared();
             boolean clientTells = prepared == null || prepared.branch() == null;
             remind(decision, clientTells ? journal.nowMs() + RESEND_MS : journal.nowMs());
         }
@@ -76,7 +76,7 @@ public final class TransactionCoordinator {
 
     /** Records that a participant's commit is durable. */
     public void onConfirmed(int from, TransactionName name) {
-        Decision decision = preparations.decision(name);
+        CommitDecision decision = preparations.decision(name);
         Unconfirmed waiting = decision == null ? null : unconfirmed.get(decision.transaction());
         if (decision == null || waiting == null) {
             return; // confirmed before

@@ -12,7 +12,7 @@ import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.destination.Subscription;
 import io.corduroy.broker.state.transaction.Transaction;
-import io.corduroy.broker.timer.Redelivery;
+import io.corduroy.broker.timer.RedeliveryHandler;
 import io.corduroy.protocol.LaneRange;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,13 +22,13 @@ import org.jspecify.annotations.Nullable;
 final class TransactionReturns {
     private final PartitionState state;
     private final Journal journal;
-    private final Redelivery redelivery;
+    private final RedeliveryHandler redelivery;
     private long firstIdOfEpoch;
 
     /** Transactions of earlier epochs whose rollback is not applied yet and returns their messages to the client. */
     private final NumberMap<TransactionDraft> rollingBack = new NumberMap<>();
 
-    TransactionReturns(PartitionState state, Journal journal, Redelivery redelivery) {
+    TransactionReturns(PartitionState state, Journal journal, RedeliveryHandler redelivery) {
         this.state = state;
         this.journal = journal;
         this.redelivery = redelivery;
@@ -137,24 +137,25 @@ final class TransactionReturns {
      */
     void returnOnceDecided(TransactionDraft draft) {
         returnAcknowledged(draft, select(draft.acknowledged, false));
-        returnVolatile(draft);
+        returnTransient(draft);
     }
 
     /** Like {@link #returnOnceDecided(TransactionDraft)}, in slices. */
     void returnOnceDecided(WorkQueue work, TransactionDraft draft) {
         inSlices(work, draft, select(draft.acknowledged, false), slice -> returnAcknowledged(draft, slice));
-        work.then(() -> returnVolatile(draft));
+        work.then(() -> returnTransient(draft));
     }
 
-    private void returnVolatile(TransactionDraft draft) {
+    private void returnTransient(TransactionDraft draft) {
         List<TransactionDraft.HeldBefore> unlogged = select(draft.acknowledged, true);
         if (!unlogged.isEmpty()) {
             journal.whenApplied(() -> returnAcknowledged(draft, unlogged));
         }
     }
 
-    private static List<TransactionDraft.HeldBefore> select(List<TransactionDraft.HeldBefore> all, boolean isVolatile) {
-        return all.stream().filter(each -> each.isVolatile() == isVolatile).toList();
+    private static List<TransactionDraft.HeldBefore> select(
+            List<TransactionDraft.HeldBefore> all, boolean isTransient) {
+        return all.stream().filter(each -> each.isTransient() == isTransient).toList();
     }
 
     /** Consecutive ranges of one consumer return together, so that they share their records. */

@@ -7,10 +7,10 @@ import io.corduroy.broker.connection.AttachedClients;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.journal.PartitionContext;
 import io.corduroy.broker.state.PartitionState;
-import io.corduroy.broker.state.transaction.Branches;
-import io.corduroy.broker.state.transaction.Prepared;
+import io.corduroy.broker.state.transaction.PreparedTransaction;
 import io.corduroy.broker.state.transaction.Transaction;
 import io.corduroy.broker.state.transaction.TransactionName;
+import io.corduroy.broker.state.transaction.XaBranchTable;
 import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.protocol.BranchId;
 import io.corduroy.protocol.BranchState;
@@ -20,8 +20,8 @@ import io.corduroy.protocol.frame.ClientFrame.DecideBranch;
 import io.corduroy.protocol.frame.ClientFrame.ForgetBranch;
 import io.corduroy.protocol.frame.ClientFrame.PrepareBranch;
 import io.corduroy.protocol.frame.ClientFrame.RecoverBranches;
-import io.corduroy.protocol.frame.ServerFrame.BranchEntry;
 import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.frame.ServerFrame.BranchEntry;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -48,7 +48,7 @@ public final class XABranches {
     private final PartitionState state;
     private final Journal journal;
     private final AttachedClients clients;
-    private final Transactions transactions;
+    private final TransactionHandler transactions;
     private final InDoubtTransactions inDoubt;
     private final TransactionCoordinator coordinator;
     /** Appended and not yet applied; for look-ups only. */
@@ -57,7 +57,7 @@ public final class XABranches {
     public XABranches(
             PartitionContext context,
             AttachedClients clients,
-            Transactions transactions,
+            TransactionHandler transactions,
             InDoubtTransactions inDoubt,
             TransactionCoordinator coordinator) {
         this.partition = context.partition();
@@ -69,7 +69,7 @@ public final class XABranches {
         this.coordinator = coordinator;
     }
 
-    private Branches known() {
+    private XaBranchTable known() {
         return state.preparations().branches();
     }
 
@@ -123,7 +123,7 @@ public final class XABranches {
                     ErrorCode.TRANSACTION_ROLLED_BACK,
                     command.branch() + " is already completed"));
         } else if (!command.onePhase()
-                && inDoubt.size() + coordinator.storedCommitCount() >= Transactions.MAX_PREPARED) {
+                && inDoubt.size() + coordinator.storedCommitCount() >= TransactionHandler.MAX_PREPARED) {
             refuse(client, command, ErrorCode.RESOURCE_EXHAUSTED, tooMany());
         } else if (transactions.admit(
                 client, session, draft, command.sends(), command.acknowledgments(), command.requestId())) {
@@ -151,7 +151,8 @@ public final class XABranches {
     }
 
     private String tooMany() {
-        return "partition " + partition + " has " + Transactions.MAX_PREPARED + " prepared transactions; let their"
+        return "partition " + partition + " has " + TransactionHandler.MAX_PREPARED
+                + " prepared transactions; let their"
                 + " transaction managers recover, or resolve them with the \"transaction\" commands";
     }
 
@@ -175,7 +176,7 @@ public final class XABranches {
         journal.appendDecision(journal.write.branchDecided(BranchState.COMMITTED, draft.id, branch), draft.needsFsync);
         onDeciding(branch, BranchState.COMMITTED);
         transactions.onCommitting(draft);
-        Transactions.decided(session, draft);
+        TransactionHandler.decided(session, draft);
     }
 
     private void prepare(
@@ -270,7 +271,7 @@ public final class XABranches {
             journal.whenApplied(
                     () -> part.draft.others.forEach(other -> coordinator.sendOutcome(other, part.draft.name, false)));
         }
-        Transactions.decided(clients.find(part.draft.name.instance()), part.draft);
+        TransactionHandler.decided(clients.find(part.draft.name.instance()), part.draft);
     }
 
     /** Whether there is room for another heuristic outcome; each is stored until it is forgotten. */
@@ -290,7 +291,7 @@ public final class XABranches {
      * @return the outcome, or UNKNOWN if there was none
      */
     public BranchState forget(BranchId branch) {
-        Branches.Outcome outcome = known().heuristic(branch);
+        XaBranchTable.Outcome outcome = known().heuristic(branch);
         if (outcome == null) {
             return BranchState.UNKNOWN;
         }
@@ -301,14 +302,14 @@ public final class XABranches {
     // Listing
 
     public void onRecover(AttachedClient client, RecoverBranches command) {
-        List<Branches.Outcome> all = new ArrayList<>();
+        List<XaBranchTable.Outcome> all = new ArrayList<>();
         long[] ids = state.transactions().sortedKeys();
         for (int i = 0; i < ids.length && all.size() <= journal.tuning().get(Threshold.BRANCHES_PER_PAGE); i++) {
             Transaction open = ids[i] > command.after() ? state.transactions().get(ids[i]) : null;
-            Prepared prepared = open == null ? null : open.prepared();
+            PreparedTransaction prepared = open == null ? null : open.prepared();
             BranchId branch = prepared == null ? null : prepared.branch();
             if (open != null && branch != null && isFirstOf(branch, open) && mayList(client, branch)) {
-                all.add(new Branches.Outcome(branch, open.id(), BranchState.PREPARED));
+                all.add(new XaBranchTable.Outcome(branch, open.id(), BranchState.PREPARED));
             }
         }
         known().forEachHeuristic(each -> {
@@ -316,9 +317,10 @@ public final class XABranches {
                 all.add(each);
             }
         });
-        all.sort(Comparator.comparingLong(Branches.Outcome::number));
+        all.sort(Comparator.comparingLong(XaBranchTable.Outcome::number));
         boolean more = all.size() > journal.tuning().get(Threshold.BRANCHES_PER_PAGE);
-        List<Branches.Outcome> page = more ? all.subList(0, journal.tuning().get(Threshold.BRANCHES_PER_PAGE)) : all;
+        List<XaBranchTable.Outcome> page =
+                more ? all.subList(0, journal.tuning().get(Threshold.BRANCHES_PER_PAGE)) : all;
         long next = more ? page.get(page.size() - 1).number() : 0;
         client.link.send(new ServerFrame.Branches(
                 partition,

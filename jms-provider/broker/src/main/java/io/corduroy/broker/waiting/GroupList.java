@@ -46,7 +46,7 @@ final class GroupList {
     long head = -1;
 
     /** For look-ups only: each of these consumers can take nothing below its sequence. Null if none has passed a message. */
-    private @Nullable Map<Waiter, Long> passed;
+    private @Nullable Map<WaitingConsumer, Long> passed;
 
     GroupList(long group, ListMemory memory) {
         this.group = group;
@@ -54,7 +54,7 @@ final class GroupList {
     }
 
     /** The first sequence that a consumer has to look at. */
-    long next(@Nullable Waiter waiter) {
+    long next(@Nullable WaitingConsumer waiter) {
         long from = passedTo(waiter);
         return Math.min(messages.next(from), searched ? NONE : Math.max(from, unlistedFrom));
     }
@@ -76,7 +76,7 @@ final class GroupList {
         return messages.next(sequence) == sequence;
     }
 
-    long passedTo(@Nullable Waiter waiter) {
+    long passedTo(@Nullable WaitingConsumer waiter) {
         return passed == null ? 0 : passed.getOrDefault(waiter, 0L);
     }
 
@@ -84,7 +84,7 @@ final class GroupList {
         return passed != null;
     }
 
-    void passTo(Waiter waiter, long sequence) {
+    void passTo(WaitingConsumer waiter, long sequence) {
         passed = passed == null ? new HashMap<>() : passed;
         passed.merge(waiter, sequence, Math::max);
     }

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The lists of one lane's message groups. A group moves to another consumer by filing its list there. The filing only narrows the
- * search: {@link Waiter#mayTry} decides.
+ * search: {@link WaitingConsumer#mayTry} decides.
  *
  * <p>A consumer has one cursor with which it searches for what all its lists are missing. Without memory it therefore passes each
  * message once, as it would without lists, and consumers whose cursors meet search together.
@@ -33,7 +33,7 @@ final class GroupLists {
 
     /** The lists that only one consumer may take. */
     static final class Taker extends ReadCursors.Reader {
-        private final Waiter waiter;
+        private final WaitingConsumer waiter;
         private final Shelf shelf = new Shelf(null);
 
         /** How many groups rely on its cursor. Without any, that is the front cursor. */
@@ -41,7 +41,7 @@ final class GroupLists {
 
         private boolean hasLagged;
 
-        private Taker(Waiter waiter, Cursor cursor) {
+        private Taker(WaitingConsumer waiter, Cursor cursor) {
             super(cursor);
             this.waiter = waiter;
         }
@@ -58,7 +58,7 @@ final class GroupLists {
     private NumberMap<Taker> omitted = new NumberMap<>();
 
     /** For look-ups only. */
-    private final Map<Waiter, Taker> takers = new HashMap<>();
+    private final Map<WaitingConsumer, Taker> takers = new HashMap<>();
 
     private final Shelf free = new Shelf(null);
 
@@ -66,7 +66,7 @@ final class GroupLists {
     private final Map<GroupHolder, Shelf> held = new LinkedHashMap<>();
 
     /** Takes the groups that are not free, unless another open consumer holds them. */
-    private @Nullable Waiter exclusive;
+    private @Nullable WaitingConsumer exclusive;
 
     GroupLists(ListOwner owner, ListMemory memory, ReadCursors cursors, Listener listener) {
         this.owner = owner;
@@ -100,14 +100,14 @@ final class GroupLists {
     }
 
     /** The consumer's own cursor if that is behind another one, otherwise the other. */
-    Cursor earlier(Waiter waiter, Cursor other) {
+    Cursor earlier(WaitingConsumer waiter, Cursor other) {
         Taker taker = isEmpty() ? null : takers.get(waiter);
         return taker != null && taker.cursor().position() < other.position() ? taker.cursor() : other;
     }
 
     /** The list with the lowest message below a sequence that a consumer may take; null if there is none. */
     @Nullable
-    GroupList first(Waiter waiter, long below) {
+    GroupList first(WaitingConsumer waiter, long below) {
         if (byGroup.isEmpty()) {
             return null;
         }
@@ -122,7 +122,7 @@ final class GroupLists {
         return found;
     }
 
-    private @Nullable GroupList first(Shelf shelf, Waiter waiter, long below, @Nullable GroupList soFar) {
+    private @Nullable GroupList first(Shelf shelf, WaitingConsumer waiter, long below, @Nullable GroupList soFar) {
         GroupList found = soFar;
         long lowest = found == null ? below : found.next(waiter);
         for (GroupList each : shelf.lists) {
@@ -163,7 +163,8 @@ final class GroupLists {
      * @param reader the consumer that has read for itself, if any
      * @param rejected whether its selector rejects the message
      */
-    void onRead(long group, long sequence, long from, Cursor moved, @Nullable Waiter reader, boolean rejected) {
+    void onRead(
+            long group, long sequence, long from, Cursor moved, @Nullable WaitingConsumer reader, boolean rejected) {
         if (omit(group, sequence, reader)) {
             return;
         }
@@ -200,7 +201,7 @@ final class GroupLists {
     }
 
     /** Leaves a message to the search of its group's taker, if that is going to pass it or there is no room for a list. */
-    private boolean omit(long group, long sequence, @Nullable Waiter reader) {
+    private boolean omit(long group, long sequence, @Nullable WaitingConsumer reader) {
         Taker taker = byGroup.get(group) == null ? takerOf(group) : null;
         if (taker == null || taker.waiter == reader) {
             return false;
@@ -284,7 +285,7 @@ final class GroupLists {
     }
 
     /** A consumer has found nothing, so its search has ended. */
-    void onIdle(Waiter waiter) {
+    void onIdle(WaitingConsumer waiter) {
         Taker taker = takers.get(waiter);
         if (taker != null && taker.hasLagged) {
             taker.hasLagged = false;
@@ -359,8 +360,8 @@ final class GroupLists {
         if (owner.isDelayed(group)) {
             return null;
         }
-        Waiter only = owner.takerOf(group, exclusive != null);
-        Waiter waiter = only == null && exclusive != null && !owner.isFree(group) ? exclusive : only;
+        WaitingConsumer only = owner.takerOf(group, exclusive != null);
+        WaitingConsumer waiter = only == null && exclusive != null && !owner.isFree(group) ? exclusive : only;
         return waiter == null ? null : takers.computeIfAbsent(waiter, same -> new Taker(same, cursors.front()));
     }
 
@@ -387,7 +388,7 @@ final class GroupLists {
         }
     }
 
-    void onClosed(Waiter waiter) {
+    void onClosed(WaitingConsumer waiter) {
         Taker taker = takers.remove(waiter);
         if (taker != null) {
             List.copyOf(taker.shelf.lists).forEach(this::file);
@@ -397,7 +398,7 @@ final class GroupLists {
         }
     }
 
-    void setExclusive(@Nullable Waiter waiter) {
+    void setExclusive(@Nullable WaitingConsumer waiter) {
         exclusive = waiter;
         fileAll();
     }

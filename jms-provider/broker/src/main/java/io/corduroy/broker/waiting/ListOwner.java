@@ -16,12 +16,12 @@ public interface ListOwner {
      * @param exclusive whether an exclusive consumer overrides the consumers that the groups stick to
      */
     @Nullable
-    Waiter takerOf(long group, boolean exclusive);
+    WaitingConsumer takerOf(long group, boolean exclusive);
 
     /** What holds a group that is not free and has no taker. */
     GroupHolder holderOf(long group);
 
-    /** Whether {@link Waiter#scannedTo} may be beyond a sequence for any consumer. */
+    /** Whether {@link WaitingConsumer#scannedTo} may be beyond a sequence for any consumer. */
     boolean isScannedPast(int lane, long sequence);
 
     /** Gives idle consumers turns for as long as {@link WaitingLists#hasUnread} is true. */

@@ -12,7 +12,7 @@ final class Selection {
     final long number;
     final @Nullable InLane[] lanes = new InLane[LaneRange.LANES];
 
-    final List<Waiter> waiters = new ArrayList<>(1);
+    final List<WaitingConsumer> waiters = new ArrayList<>(1);
     long unusedSinceMs;
 
     Selection(@Nullable Selector selector, long number) {

@@ -48,11 +48,11 @@ public final class WaitingLists {
     private final ListMemory memory;
     private final SelectorBudget budget;
     private final SelectorIndex index;
-    private final Selections selections;
+    private final SelectionTable selections;
     private final WakeUps wakeUps;
-    private final @Nullable Reading[] lanes = new Reading[LaneRange.LANES];
+    private final @Nullable LaneReadState[] lanes = new LaneReadState[LaneRange.LANES];
 
-    private @Nullable Waiter exclusive;
+    private @Nullable WaitingConsumer exclusive;
     private boolean servesAll;
 
     // The result of find
@@ -71,7 +71,7 @@ public final class WaitingLists {
         this.memory = memory;
         this.budget = budget;
         this.index = new SelectorIndex(indexMemory);
-        this.selections = new Selections(memory, index);
+        this.selections = new SelectionTable(memory, index);
         this.wakeUps = new WakeUps(owner, selections, this::reading);
     }
 
@@ -83,13 +83,13 @@ public final class WaitingLists {
     }
 
     /** From now on, a consumer finds its messages here. */
-    public void attach(Waiter waiter) {
+    public void attach(WaitingConsumer waiter) {
         selections.attach(waiter);
         servesAll |= waiter.selector() == null;
     }
 
     /** Also for a consumer that is not attached. */
-    public void onClosed(Waiter waiter) {
+    public void onClosed(WaitingConsumer waiter) {
         if (waiter == exclusive) {
             setExclusive(null);
         }
@@ -111,7 +111,7 @@ public final class WaitingLists {
         }
         for (int lane = 0; lane < LaneRange.LANES; lane++) {
             InLane place = selection.lanes[lane];
-            Reading reading = lanes[lane];
+            LaneReadState reading = lanes[lane];
             if (place != null && reading != null) {
                 place.accepted.clear();
                 reading.cursors.leave(place.cursor());
@@ -128,7 +128,7 @@ public final class WaitingLists {
 
     /** Makes all messages of a lane unread. */
     private void forget(int lane) {
-        Reading reading = lanes[lane];
+        LaneReadState reading = lanes[lane];
         if (reading == null) {
             return;
         }
@@ -157,7 +157,7 @@ public final class WaitingLists {
 
     /** A group's holders or its consumer have changed. */
     public void onGroupChanged(long group) {
-        for (Reading each : lanes) {
+        for (LaneReadState each : lanes) {
             if (each != null) {
                 each.groups.onChanged(group);
             }
@@ -170,7 +170,7 @@ public final class WaitingLists {
     }
 
     /** Names the active exclusive consumer; null if there is none. */
-    public void setExclusive(@Nullable Waiter waiter) {
+    public void setExclusive(@Nullable WaitingConsumer waiter) {
         if (exclusive != waiter) {
             exclusive = waiter;
             forEachLane(groups -> groups.setExclusive(waiter));
@@ -179,7 +179,7 @@ public final class WaitingLists {
 
     /** Whether messages wait in the list of a group. */
     public boolean hasWaitingGroups() {
-        for (Reading each : lanes) {
+        for (LaneReadState each : lanes) {
             if (each != null && !each.groups.isEmpty()) {
                 return true;
             }
@@ -188,7 +188,7 @@ public final class WaitingLists {
     }
 
     private void forEachLane(Consumer<GroupLists> action) {
-        for (Reading each : lanes) {
+        for (LaneReadState each : lanes) {
             if (each != null) {
                 action.accept(each.groups);
             }
@@ -198,9 +198,9 @@ public final class WaitingLists {
     // Idle consumers
 
     /** A consumer has found nothing. From now on it shares the front cursors, so that any consumer reads for it. */
-    public void onIdle(Waiter waiter) {
+    public void onIdle(WaitingConsumer waiter) {
         for (int lane = 0; lane < LaneRange.LANES; lane++) {
-            Reading reading = lanes[lane];
+            LaneReadState reading = lanes[lane];
             if (reading != null) {
                 reading.cursors.moveToFront(place(waiter, lane).cursor());
                 reading.groups.onIdle(waiter);
@@ -210,7 +210,7 @@ public final class WaitingLists {
 
     /** Whether a lane has a message that one of the idle consumers has to look at, for all of them. */
     public boolean hasUnread(int lane, LaneProgress progress) {
-        Reading reading = reading(lane, progress);
+        LaneReadState reading = reading(lane, progress);
         return reading.returned.next(0) < reading.cursors.end()
                 || reading.groups.hasFree()
                 || progress.nextAvailable(reading.cursors.end()) >= 0;
@@ -223,10 +223,10 @@ public final class WaitingLists {
 
     // Finding
 
-    private Reading reading(int lane) {
-        Reading reading = lanes[lane];
+    private LaneReadState reading(int lane) {
+        LaneReadState reading = lanes[lane];
         if (reading == null) {
-            reading = new Reading(owner, memory, wakeUps);
+            reading = new LaneReadState(owner, memory, wakeUps);
             reading.groups.setExclusive(exclusive);
             lanes[lane] = reading;
             for (Selection each : selections.all()) { // their idle consumers rely on the others' reading
@@ -237,7 +237,7 @@ public final class WaitingLists {
     }
 
     /** Starts anew after a rewind. */
-    private Reading reading(int lane, LaneProgress progress) {
+    private LaneReadState reading(int lane, LaneProgress progress) {
         long rewound = progress.takeLowestRewound();
         if (rewound < reading(lane).cursors.end()) {
             forget(lane);
@@ -246,8 +246,8 @@ public final class WaitingLists {
         return reading(lane);
     }
 
-    private InLane place(Waiter waiter, int lane) {
-        Reading reading = reading(lane);
+    private InLane place(WaitingConsumer waiter, int lane) {
+        LaneReadState reading = reading(lane);
         Selection selection = Objects.requireNonNull(waiter.selection);
         InLane place = selection.lanes[lane];
         if (place == null) {
@@ -262,8 +262,8 @@ public final class WaitingLists {
      *
      * @param mayHelp whether it may be told to read for other consumers
      */
-    public Next find(Waiter waiter, int lane, LaneProgress progress, boolean mayHelp) {
-        Reading reading = reading(lane, progress);
+    public Next find(WaitingConsumer waiter, int lane, LaneProgress progress, boolean mayHelp) {
+        LaneReadState reading = reading(lane, progress);
         InLane place = place(waiter, lane);
         Cursor cursor = reading.groups.earlier(waiter, skipAhead(place, lane));
         place.accepted.expect(place.cursor().position());
@@ -346,7 +346,7 @@ public final class WaitingLists {
     }
 
     /** Whether that message, which has this group, is the consumer's next one if its selector accepts it. */
-    public boolean isCandidate(Waiter waiter, long group) {
+    public boolean isCandidate(WaitingConsumer waiter, long group) {
         if (foundList != null) {
             return group == foundList.group;
         }
@@ -356,7 +356,7 @@ public final class WaitingLists {
     // The fate of the proposed message
 
     /** The consumer is about to get the message in view. */
-    public void onTaken(Waiter waiter, int lane, LaneProgress progress, SelectorView view) {
+    public void onTaken(WaitingConsumer waiter, int lane, LaneProgress progress, SelectorView view) {
         if (source == Source.CURSOR) {
             moveCursor(lane, progress, view);
         } else {
@@ -369,8 +369,9 @@ public final class WaitingLists {
      *
      * @param rejected whether its selector is known to reject it
      */
-    public void pass(Waiter waiter, int lane, LaneProgress progress, long group, SelectorView view, boolean rejected) {
-        Reading reading = reading(lane);
+    public void pass(
+            WaitingConsumer waiter, int lane, LaneProgress progress, long group, SelectorView view, boolean rejected) {
+        LaneReadState reading = reading(lane);
         GroupLists groups = reading.groups;
         boolean bound = group != NO_GROUP && groups.isBound(group);
         servesAll |= bound;
@@ -428,8 +429,8 @@ public final class WaitingLists {
     }
 
     /** Removes the sequences from the proposed one to before another from the list that has proposed it. */
-    private void remove(Waiter waiter, int lane, long after) {
-        Reading reading = reading(lane);
+    private void remove(WaitingConsumer waiter, int lane, long after) {
+        LaneReadState reading = reading(lane);
         GroupList list = foundList;
         if (list != null) {
             if (list.isUnlisted(sequence)) {
@@ -450,7 +451,7 @@ public final class WaitingLists {
      * @param moved the cursor of those that have just read it; null for all that are past it
      */
     private void offer(
-            Waiter reader, int lane, @Nullable Cursor moved, long group, SelectorView view, boolean rejected) {
+            WaitingConsumer reader, int lane, @Nullable Cursor moved, long group, SelectorView view, boolean rejected) {
         if (memory.isFull()) {
             dropUnused();
         }
@@ -465,7 +466,7 @@ public final class WaitingLists {
 
     private void offer(
             List<Selection> candidates,
-            Waiter reader,
+            WaitingConsumer reader,
             int lane,
             @Nullable Cursor moved,
             long group,
@@ -510,7 +511,7 @@ public final class WaitingLists {
         }
         wakeUps.onChanged(place.selection);
         if (group != NO_GROUP && owner.isScannedPast(lane, sequence)) { // it has waited in the list of its group
-            for (Waiter each : place.selection.waiters) {
+            for (WaitingConsumer each : place.selection.waiters) {
                 if (each.scannedTo(lane) > sequence) {
                     each.scanFrom(lane, sequence);
                 }
@@ -543,7 +544,7 @@ public final class WaitingLists {
     /** A message is available again. */
     public void onReturned(int lane, long returned) {
         forgetIfUnused(lane);
-        Reading reading = lanes[lane];
+        LaneReadState reading = lanes[lane];
         if (reading != null && returned < reading.cursors.end()) {
             reading.returned.add(returned);
         }

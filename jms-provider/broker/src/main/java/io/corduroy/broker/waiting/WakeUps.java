@@ -11,8 +11,8 @@ import java.util.function.IntFunction;
 /** Collects the reasons to wake idle consumers, so that each is woken once, and only if its message is still there. */
 final class WakeUps implements GroupLists.Listener {
     private final ListOwner owner;
-    private final Selections selections;
-    private final IntFunction<Reading> readings;
+    private final SelectionTable selections;
+    private final IntFunction<LaneReadState> readings;
 
     /** The selections whose idle consumers may have work. */
     private final Set<Selection> changed = new LinkedHashSet<>();
@@ -24,7 +24,7 @@ final class WakeUps implements GroupLists.Listener {
     private boolean groupFreed;
     private boolean heldGroupChanged;
 
-    WakeUps(ListOwner owner, Selections selections, IntFunction<Reading> readings) {
+    WakeUps(ListOwner owner, SelectionTable selections, IntFunction<LaneReadState> readings) {
         this.owner = owner;
         this.selections = selections;
         this.readings = readings;
@@ -62,17 +62,17 @@ final class WakeUps implements GroupLists.Listener {
         }
         if (heldGroupChanged) {
             heldGroupChanged = false;
-            selections.all().forEach(each -> each.waiters.forEach(Waiter::wakeIfIdle));
+            selections.all().forEach(each -> each.waiters.forEach(WaitingConsumer::wakeIfIdle));
         }
         if (hasPassed && !scanning.isEmpty()) {
             scanning.removeIf(each -> !mayScan(each));
-            scanning.forEach(each -> each.waiters.forEach(Waiter::wakeIfIdle));
+            scanning.forEach(each -> each.waiters.forEach(WaitingConsumer::wakeIfIdle));
         }
         hasPassed = false;
         if (!changed.isEmpty()) {
             for (Selection each : changed) {
                 if (mayHaveWork(each)) {
-                    each.waiters.forEach(Waiter::wakeIfIdle);
+                    each.waiters.forEach(WaitingConsumer::wakeIfIdle);
                 }
             }
             changed.clear();

@@ -13,7 +13,7 @@ class ChunkMarksTest {
     void anEntryThatOneOfManySubscriptionsWantsTakesLittleMemory() {
         ChunkMarks marks = new ChunkMarks();
         ChunkMarks restored = new ChunkMarks();
-        for (int i = 0; i < Chunk.CAPACITY; i++) {
+        for (int i = 0; i < LaneChunk.CAPACITY; i++) {
             marks.exclude(i, SLOTS);
             restored.exclude(i, SLOTS);
             marks.setAcknowledged(2 * i, i, false);
@@ -23,8 +23,8 @@ class ChunkMarksTest {
             restored.restore(slot, marks.acknowledgedWords(slot));
         }
 
-        assertThat(marks.footprintBytes()).isLessThan(100L * Chunk.CAPACITY);
-        assertThat(restored.footprintBytes()).isLessThan(100L * Chunk.CAPACITY);
+        assertThat(marks.footprintBytes()).isLessThan(100L * LaneChunk.CAPACITY);
+        assertThat(restored.footprintBytes()).isLessThan(100L * LaneChunk.CAPACITY);
     }
 
     @Test
@@ -46,7 +46,7 @@ class ChunkMarksTest {
                 restored.restore(1, marks.acknowledgedWords(1));
                 assertThat(BitSet.valueOf(restored.acknowledgedWords(1))).isEqualTo(model);
                 assertThat(BitSet.valueOf(frozen.acknowledgedWords(1))).isEqualTo(before);
-                assertThat(marks.next(1, i, Chunk.CAPACITY, false)).isEqualTo(model.nextClearBit(i));
+                assertThat(marks.next(1, i, LaneChunk.CAPACITY, false)).isEqualTo(model.nextClearBit(i));
             }
         }
     }

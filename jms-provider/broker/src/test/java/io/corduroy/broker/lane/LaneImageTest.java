@@ -15,9 +15,9 @@ class LaneImageTest {
     private final KeptChunks kept = new KeptChunks();
     private final LaneMemory memory = kept.memory(0, PER_CHUNK);
 
-    private LaneImage checkpoint(Lane lane, LaneProgress... volatileNeeds) {
+    private LaneImage checkpoint(Lane lane, LaneProgress... transientNeeds) {
         assertThat(lane.isToBePaged()).isTrue();
-        LaneImage image = lane.image(List.of(volatileNeeds));
+        LaneImage image = lane.image(List.of(transientNeeds));
         kept.write(image, Set.of());
         image.settle();
         memory.onCheckpointed();
@@ -76,7 +76,7 @@ class LaneImageTest {
     }
 
     @Test
-    void whatOnlyAVolatileSubscriptionNeedsDoesNotComeBack() {
+    void whatOnlyATransientSubscriptionNeedsDoesNotComeBack() {
         Lane lane = new Lane(memory);
         lane.retain();
         LaneProgress durable = new LaneProgress(lane, 0, 0);

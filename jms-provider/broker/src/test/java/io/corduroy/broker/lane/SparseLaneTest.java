@@ -30,10 +30,10 @@ class SparseLaneTest {
     void anEntryIsMeasuredAfterItsChunkHasShrunk() {
         Lane lane = new Lane();
         lane.retain();
-        for (long s = 0; s < Chunk.CAPACITY; s++) {
+        for (long s = 0; s < LaneChunk.CAPACITY; s++) {
             lane.append(100 * s, 0, 0, 0, 0, 0);
         }
-        for (long s = 0; s < Chunk.CAPACITY; s++) {
+        for (long s = 0; s < LaneChunk.CAPACITY; s++) {
             discardUnlessKept(lane, s);
         }
 
@@ -47,7 +47,7 @@ class SparseLaneTest {
     @ValueSource(strings = {"oldest first", "newest first", "on arrival"})
     void memoryAndPagesDependOnlyOnTheLiveEntries(String order) {
         KeptChunks kept = new KeptChunks();
-        Lane lane = new Lane(kept.memory(0, Chunk.CAPACITY));
+        Lane lane = new Lane(kept.memory(0, LaneChunk.CAPACITY));
         lane.retain();
         for (long s = 0; s < OFFSETS; s++) {
             lane.append(100 * s, 0, 0, 0, 100, 0);
@@ -88,24 +88,24 @@ class SparseLaneTest {
 
     @Test
     void theBytesOfASparseChunkAndItsPageNeverChange() throws IOException {
-        Chunk chunk = new Chunk(300);
+        LaneChunk chunk = new LaneChunk(300);
         for (long sequence : new long[] {300, 302, 304, 1_000}) {
             chunk.add(sequence, 10 * sequence, 1, 2, 0);
             chunk.setArrival(50, 7_000);
         }
         chunk.setAcknowledged(0, 1, true);
         ByteBuffer contents = ByteBuffer.allocate(ChunkCodec.maxBytes(chunk));
-        ByteBuffer summary = ByteBuffer.allocate(Page.MAX_BYTES);
+        ByteBuffer summary = ByteBuffer.allocate(LanePage.MAX_BYTES);
         KeptEntry place = new KeptEntry(1, 2, 3, 4);
 
         ChunkCodec.put(contents, chunk);
-        new Page(chunk, place).put(summary, place);
+        new LanePage(chunk, place).put(summary, place);
 
         try (InputStream golden = Objects.requireNonNull(getClass().getResourceAsStream("sparse.txt"))) {
             assertThat(new String(golden.readAllBytes(), StandardCharsets.UTF_8).lines())
                     .containsExactly("CHUNK: " + hex(contents), "PAGE: " + hex(summary));
         }
         assertThat(ChunkCodec.read(contents.flip()).indexOf(1_000)).isEqualTo(3);
-        assertThat(Page.read(summary.flip()).endSequence).isEqualTo(1_001);
+        assertThat(LanePage.read(summary.flip()).endSequence).isEqualTo(1_001);
     }
 }

@@ -67,15 +67,15 @@ class RecordGoldenTest {
         add("MOVED", write.moved(MoveReason.DELIVERIES_USED_UP, 5, ORDERS, ranges));
         add("REMOVED", write.removed(MoveReason.EXPIRED, 5, ranges));
         add("RELEASED with a delay", write.released(5, 1_700_000_000_000L, ranges));
-        add("RESTED", write.rested(5, 1_700_000_000_000L, ranges));
+        add("REDELIVERY_DUE", write.redeliveryDue(5, 1_700_000_000_000L, ranges));
         add("TRANSACTION_PREPARED decided here", write.transactionPrepared(300, 0, List.of(2, 3)));
         add("TRANSACTION_PREPARED decided by another", write.transactionPrepared(300, 2, List.of()));
         add("TRANSACTIONS_FORGOTTEN", write.transactionsForgotten(List.of(300L, 5L)));
         add("TRANSACTION_DENIED", write.transactionDenied(new ClientInstanceId(1, -2), 4, 300));
 
-        add("PIECE head", write.pieceHead(7, 300, 129));
-        add("PIECES_DROPPED", write.piecesDropped(7, 300));
-        add("RELOCATED head of a piece", write.relocatedHead(RelocatedRecord.PIECE, 7, 129, 300, 0));
+        add("CHUNK head", write.chunkHead(7, 300, 129));
+        add("CHUNKS_DROPPED", write.chunksDropped(7, 300));
+        add("RELOCATED head of a piece", write.relocatedHead(RelocatedRecord.CHUNK, 7, 129, 300, 0));
         add("LET_GO", write.letGo(7, new int[] {4, 9}, new long[] {300, 1}));
         BranchId branch = new BranchId(131_077, new byte[] {(byte) 0xaa, (byte) 0xbb}, new byte[] {1, 2, 3});
         add("BRANCH_PREPARED", write.branchPrepared(300, 1_700_000_000_000L, List.of(2, 3), branch));

@@ -6,7 +6,7 @@ import io.corduroy.broker.lane.LaneMemory;
 import io.corduroy.broker.record.RecordWriter;
 import io.corduroy.broker.schedule.DelayedMessage;
 import io.corduroy.broker.state.destination.Destination;
-import io.corduroy.broker.state.message.Liveness;
+import io.corduroy.broker.state.message.LiveRecordCounter;
 import io.corduroy.log.CheckpointState;
 import io.corduroy.log.KeptEntry;
 import io.corduroy.protocol.DestinationName;
@@ -25,7 +25,7 @@ class DelayedCountGoldenTest {
     /** The items that follow: an empty trace index, and the end. */
     private static final String REST = "54ffffffffffffffff7f00" + "0b";
 
-    private static final Liveness IGNORED = new Liveness() {
+    private static final LiveRecordCounter IGNORED = new LiveRecordCounter() {
         @Override
         public void addLive(long batchPosition) {}
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.corduroy.broker.state.checkpoint.ItemType;
 import io.corduroy.broker.state.checkpoint.ItemWriter;
 import io.corduroy.broker.state.kafka.ProducerRow;
-import io.corduroy.broker.state.message.Liveness;
+import io.corduroy.broker.state.message.LiveRecordCounter;
 import io.corduroy.protocol.group.GroupOffset;
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,7 +17,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 class KafkaItemsTest {
-    private static final Liveness UNCOUNTED = new Liveness() {
+    private static final LiveRecordCounter UNCOUNTED = new LiveRecordCounter() {
         @Override
         public void addLive(long batchPosition) {}
 

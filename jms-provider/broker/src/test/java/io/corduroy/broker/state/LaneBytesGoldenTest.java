@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.broker.record.RecordWriter;
 import io.corduroy.broker.state.destination.Destination;
-import io.corduroy.broker.state.destination.Load;
-import io.corduroy.broker.state.message.Liveness;
+import io.corduroy.broker.state.destination.MessageLoad;
+import io.corduroy.broker.state.message.LiveRecordCounter;
 import io.corduroy.protocol.DestinationName;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -23,7 +23,7 @@ class LaneBytesGoldenTest {
 
     private static final String WITHOUT_TOTALS = "0802" + "20010400000002";
 
-    private static final Liveness IGNORED = new Liveness() {
+    private static final LiveRecordCounter IGNORED = new LiveRecordCounter() {
         @Override
         public void addLive(long batchPosition) {}
 
@@ -58,7 +58,7 @@ class LaneBytesGoldenTest {
         new StateReader(state).accept(ByteBuffer.wrap(HexFormat.of().parseHex("060104" + WITH_TOTALS)));
 
         assertThat(queue.waitingBytes()).isEqualTo(600);
-        assertThat(queue.subscriptions().get(0).pending()).isEqualTo(new Load(2, 600));
+        assertThat(queue.subscriptions().get(0).pending()).isEqualTo(new MessageLoad(2, 600));
     }
 
     private Destination queueAt(int level) {

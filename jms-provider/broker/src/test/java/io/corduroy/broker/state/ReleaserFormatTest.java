@@ -3,8 +3,8 @@ package io.corduroy.broker.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.broker.collection.CountMap;
+import io.corduroy.broker.collection.MessageKey;
 import io.corduroy.broker.state.checkpoint.ItemWriter;
-import io.corduroy.broker.state.destination.Subscription;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
@@ -15,9 +15,9 @@ class ReleaserFormatTest {
 
     @Test
     void theCheckpointItemNeverChangesAndOmitsUnknownReleasers() {
-        counts.put(Subscription.key(4, 1), 2);
-        counts.put(Subscription.key(4, 300), 1);
-        counts.setTag(Subscription.key(4, 300), -2);
+        counts.put(MessageKey.of(4, 1), 2);
+        counts.put(MessageKey.of(4, 300), 1);
+        counts.setTag(MessageKey.of(4, 300), -2);
         ItemWriter items = new ItemWriter(3) {};
 
         CountsWriter.writeMore(items, 5, counts, CountsWriter.durableKeys(counts), 2);

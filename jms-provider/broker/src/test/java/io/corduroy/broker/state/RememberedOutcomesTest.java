@@ -3,9 +3,9 @@ package io.corduroy.broker.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.broker.record.Varints;
-import io.corduroy.broker.state.message.Liveness;
-import io.corduroy.broker.state.transaction.Branches;
+import io.corduroy.broker.state.message.LiveRecordCounter;
 import io.corduroy.broker.state.transaction.TransactionName;
+import io.corduroy.broker.state.transaction.XaBranchTable;
 import io.corduroy.protocol.BranchId;
 import io.corduroy.protocol.BranchState;
 import io.corduroy.protocol.ClientInstanceId;
@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** Clients rely on how many ended transactions a partition remembers, so the simulator does not shrink these numbers. */
 class RememberedOutcomesTest {
-    private static final Liveness UNCOUNTED = new Liveness() {
+    private static final LiveRecordCounter UNCOUNTED = new LiveRecordCounter() {
         @Override
         public void addLive(long batchPosition) {}
 
@@ -26,10 +26,10 @@ class RememberedOutcomesTest {
 
     @Test
     void theLatest1024OutcomesOfBranchesAndEveryHeuristicOne() {
-        Branches branches = new Branches();
-        branches.remember(new Branches.Outcome(branch(0), 0, BranchState.HEURISTICALLY_COMMITTED));
+        XaBranchTable branches = new XaBranchTable();
+        branches.remember(new XaBranchTable.Outcome(branch(0), 0, BranchState.HEURISTICALLY_COMMITTED));
         for (int number = 1; number <= 1_025; number++) {
-            branches.remember(new Branches.Outcome(branch(number), number, BranchState.COMMITTED));
+            branches.remember(new XaBranchTable.Outcome(branch(number), number, BranchState.COMMITTED));
         }
 
         assertThat(branches.state(branch(0))).isEqualTo(BranchState.HEURISTICALLY_COMMITTED);
@@ -39,7 +39,7 @@ class RememberedOutcomesTest {
 
     @Test
     void theLatest1024Denials() {
-        Preparations preparations = state.preparations();
+        TwoPhaseCommitState preparations = state.preparations();
         for (int number = 1; number <= 1_025; number++) {
             preparations.deny(name(number));
         }

@@ -2,12 +2,12 @@ package io.corduroy.broker.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.broker.index.BatchSpan;
 import io.corduroy.broker.index.LaneEntry;
-import io.corduroy.broker.index.Span;
 import io.corduroy.broker.lane.ReplayCursor;
 import io.corduroy.broker.record.RecordWriter;
 import io.corduroy.broker.state.checkpoint.ItemWriter;
-import io.corduroy.broker.state.message.Liveness;
+import io.corduroy.broker.state.message.LiveRecordCounter;
 import io.corduroy.protocol.DestinationName;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
@@ -27,7 +27,7 @@ class ReplayItemsGoldenTest {
 
     @Test
     void itemsKeepTheirFormat() {
-        Liveness ignored = new Liveness() {
+        LiveRecordCounter ignored = new LiveRecordCounter() {
             @Override
             public void addLive(long batchPosition) {}
 
@@ -51,7 +51,7 @@ class ReplayItemsGoldenTest {
 
         assertThat(Objects.requireNonNull(state.replays().running().get(1)).cursor(4))
                 .isEqualTo(new ReplayCursor(5, 9, 0));
-        assertThat(state.traceIndex().zones().find(7, 22)).containsExactly(new Span(10, 15));
+        assertThat(state.traceIndex().zones().find(7, 22)).containsExactly(new BatchSpan(10, 15));
         assertThat(state.traceIndex().removed().find(10)).containsExactly(new LaneEntry(1, 4, 6));
         assertThat(writer.takeEntries()).containsExactly(golden);
     }

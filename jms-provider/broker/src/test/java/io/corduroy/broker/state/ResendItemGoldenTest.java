@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.broker.record.RecordWriter;
 import io.corduroy.broker.state.destination.Destination;
-import io.corduroy.broker.state.message.Liveness;
+import io.corduroy.broker.state.message.LiveRecordCounter;
 import io.corduroy.protocol.DestinationName;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
@@ -17,7 +17,7 @@ class ResendItemGoldenTest {
 
     @Test
     void aStoredIdIsRecognized() {
-        Liveness ignored = new Liveness() {
+        LiveRecordCounter ignored = new LiveRecordCounter() {
             @Override
             public void addLive(long batchPosition) {}
 

@@ -3,7 +3,7 @@ package io.corduroy.cli.admin;
 import io.corduroy.cli.cluster.ClusterCheck;
 import io.corduroy.cli.cluster.GrowthNotice;
 import io.corduroy.cli.command.CommandGroup;
-import io.corduroy.cli.command.Confirmation;
+import io.corduroy.cli.command.ConfirmationPrompt;
 import io.corduroy.cli.message.StreamRead;
 import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminVerb;
@@ -12,10 +12,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Predicate;
+import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
-import picocli.CommandLine;
 
 /**
  * Derives a command from each administrative verb: {@code queue.create} becomes {@code corduroy queue create NAME
@@ -144,7 +144,7 @@ public final class AdminCommands {
     }
 
     private static CommandSpec command(AdminVerb verb, Map<String, String> fixed) {
-        AdminCall call = new AdminCall(verb, fixed);
+        VerbCommand call = new VerbCommand(verb, fixed);
         CommandSpec spec = CommandSpec.wrapWithoutInspection(call);
         call.spec = spec;
         spec.mixinStandardHelpOptions(true);
@@ -156,7 +156,7 @@ public final class AdminCommands {
             spec.addOption(GrowthNotice.option());
         }
         if (RewindPrompt.isFor(verb) || verb == AdminVerb.CLUSTER_GROW) {
-            spec.addOption(Confirmation.option());
+            spec.addOption(ConfirmationPrompt.option());
         }
         List<AdminArgument> required = verb.required();
         for (int i = 0; i < required.size(); i++) {

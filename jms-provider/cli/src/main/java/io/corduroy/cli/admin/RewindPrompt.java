@@ -1,6 +1,6 @@
 package io.corduroy.cli.admin;
 
-import io.corduroy.cli.command.Confirmation;
+import io.corduroy.cli.command.ConfirmationPrompt;
 import io.corduroy.client.AdminConnection;
 import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminColumn;
@@ -24,13 +24,13 @@ final class RewindPrompt {
         if (!isFor(request.verb())
                 || request.flag(AdminArgument.DRY_RUN)
                 || request.flag(AdminArgument.CHECK)
-                || Confirmation.isGiven(spec)) {
+                || ConfirmationPrompt.isGiven(spec)) {
             return;
         }
         ask(connection, request, AdminArgument.CHECK);
         String effect = ask(connection, request, AdminArgument.DRY_RUN).get(AdminColumn.AFFECTED.key())
                 + " messages would be delivered again";
-        Confirmation.ask(effect, "rewind");
+        ConfirmationPrompt.ask(effect, "rewind");
     }
 
     private static Map<String, String> ask(AdminConnection connection, AdminRequest request, AdminArgument flag)

@@ -7,10 +7,10 @@ import io.corduroy.server.text.Printable;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
+import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
-import picocli.CommandLine;
 
 /** Warns about arguments that name a destination other than the one that was probably meant. */
 public final class SpellingWarnings {
@@ -40,7 +40,7 @@ public final class SpellingWarnings {
         String key = argument instanceof OptionSpec option
                 ? option.longestName().replaceFirst("^-+", "")
                 : argument.paramLabel().toLowerCase(Locale.ROOT);
-        if (command instanceof AdminCall call) {
+        if (command instanceof VerbCommand call) {
             return DestinationSpelling.ofArgument(call.verb, key, text);
         }
         if (Stream.of(argument.auxiliaryTypes()).anyMatch(DestinationArgument.class::equals)) {

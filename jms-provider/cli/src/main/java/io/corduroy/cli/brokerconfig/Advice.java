@@ -169,7 +169,7 @@ final class Advice {
 
     private Advice() {}
 
-    static Finding on(Item item, String path) {
+    static Finding on(ConfigItem item, String path) {
         String assignment = item.name + "=" + item.knownValue().toLowerCase(Locale.ROOT);
         Row row = BY_VALUE.stream()
                 .filter(each -> each.names.matcher(assignment).matches())

@@ -13,17 +13,17 @@ import java.util.stream.Collectors;
 /** Converts Artemis's addresses, queues and diverts. */
 final class ArtemisAddresses {
     /** The elements that have become queues, by name. */
-    final Map<String, Item> queues = new TreeMap<>();
+    final Map<String, ConfigItem> queues = new TreeMap<>();
 
     /** The address of each queue that has another name. Its settings and rights are those of the address. */
     final Map<Wildcard, Wildcard> aliases = new LinkedHashMap<>();
 
-    private final Item core;
-    private final Target target;
-    private final Map<String, List<Item>> queuesOfAddress = new TreeMap<>();
+    private final ConfigItem core;
+    private final TargetConfig target;
+    private final Map<String, List<ConfigItem>> queuesOfAddress = new TreeMap<>();
     private final Set<String> subscriptions = new TreeSet<>();
 
-    ArtemisAddresses(Item core, Target target) {
+    ArtemisAddresses(ConfigItem core, TargetConfig target) {
         this.core = core;
         this.target = target;
     }
@@ -31,9 +31,9 @@ final class ArtemisAddresses {
     void convert() {
         Set<String> forwardedTo = core.tree()
                 .filter(item -> item.name.matches("(dead-letter|expiry|forwarding)-address"))
-                .map(Item::value)
+                .map(ConfigItem::value)
                 .collect(Collectors.toSet());
-        for (Item address : core.at("addresses/address")) {
+        for (ConfigItem address : core.at("addresses/address")) {
             String name = address.take("name", "");
             address.at("anycast/queue").forEach(queue -> anycast(queue, name));
             if (address.child("anycast").isPresent() && queuesOf(name).isEmpty()) {
@@ -48,13 +48,13 @@ final class ArtemisAddresses {
         core.at("diverts/divert").forEach(this::divert);
     }
 
-    List<Item> queuesOf(String address) {
+    List<ConfigItem> queuesOf(String address) {
         return queuesOfAddress.computeIfAbsent(address, any -> new ArrayList<>());
     }
 
     /** The queue that stands for an address to which the broker sends messages. */
-    String queueFor(Item origin, String address) {
-        List<Item> all = queuesOf(address);
+    String queueFor(ConfigItem origin, String address) {
+        List<ConfigItem> all = queuesOf(address);
         String queue = all.isEmpty() ? address : all.get(0).value("name", "");
         if (all.isEmpty() && !address.isEmpty()) {
             origin.unsupported("Artemis discards these messages while " + address + " has no queue; here the queue "
@@ -67,7 +67,7 @@ final class ArtemisAddresses {
         return queue;
     }
 
-    private void note(Item queue, String address) {
+    private void note(ConfigItem queue, String address) {
         String name = queue.value("name", "");
         queuesOf(address).add(queue);
         if (!name.equals(address)) {
@@ -75,7 +75,7 @@ final class ArtemisAddresses {
         }
     }
 
-    private void anycast(Item queue, String address) {
+    private void anycast(ConfigItem queue, String address) {
         String name = queue.take("name", "");
         note(queue, address);
         if (target.declare(queue, "queue", name)) {
@@ -87,7 +87,7 @@ final class ArtemisAddresses {
     }
 
     /** A subscription serves the most forms of address, but it belongs to one user and takes messages only from its topic. */
-    private void multicast(Item queue, String topic, boolean forwardedTo) {
+    private void multicast(ConfigItem queue, String topic, boolean forwardedTo) {
         String name = queue.take("name", "");
         Optional<String> selector = selector(queue);
         if (selector.isEmpty() || queue.take("durable", "").equals("false") || !subscriptions.add(name)) {
@@ -118,7 +118,7 @@ final class ArtemisAddresses {
         }
     }
 
-    private void divert(Item divert) {
+    private void divert(ConfigItem divert) {
         List.of("name", "routing-name").forEach(divert::at);
         String from = divert.take("address", "");
         String to = divert.take("forwarding-address", "");
@@ -140,7 +140,7 @@ final class ArtemisAddresses {
     }
 
     /** Empty if the filter uses Artemis's own names for headers. */
-    private static Optional<String> selector(Item owner) {
+    private static Optional<String> selector(ConfigItem owner) {
         String text = owner.at("filter").stream()
                 .findFirst()
                 .map(filter -> filter.take("string", ""))

@@ -5,21 +5,21 @@ import java.util.stream.Stream;
 
 /** Converts {@code broker.xml}. */
 final class ArtemisBroker {
-    private final Sources sources;
-    private final Target target;
+    private final SourceFiles sources;
+    private final TargetConfig target;
 
-    ArtemisBroker(Sources sources, Target target) {
+    ArtemisBroker(SourceFiles sources, TargetConfig target) {
         this.sources = sources;
         this.target = target;
     }
 
-    void convert(Item root, Item core) {
+    void convert(ConfigItem root, ConfigItem core) {
         root.at("core");
         target.set(core, "gateway.name-syntax", "artemis");
         core.child("persistence-enabled").ifPresent(target::persistence);
         core.child("populate-validated-user")
                 .ifPresent(flag -> target.set(flag, "login.populate-user-id", flag.value()));
-        Optional<Item> dialect = core.child("wildcard-addresses")
+        Optional<ConfigItem> dialect = core.child("wildcard-addresses")
                 .filter(item -> !(item.value("delimiter", ".")
                                 + item.value("any-words", "#")
                                 + item.value("single-word", "*"))
@@ -33,13 +33,13 @@ final class ArtemisBroker {
                     .forEach(item -> item.unnecessary("this syntax is built in"));
             settings.convert();
         } else {
-            target.settings.put(Target.DEFAULTS + "expiry-queue", "DLQ");
+            target.settings.put(TargetConfig.DEFAULTS + "expiry-queue", "DLQ");
             Stream.concat(dialect.stream(), core.named("address-settings").stream())
                     .forEach(
                             item -> item.unsupported(
                                     "with other wildcards no destination settings are read, and dead and expired messages go to DLQ; convert a copy that uses . * and #"));
         }
-        Connectors connectors = new Connectors(sources, target);
+        ConnectorConverter connectors = new ConnectorConverter(sources, target);
         core.at("acceptors/acceptor").forEach(connectors::addArtemis);
         connectors.convert();
         new ArtemisSecurity(sources, target, addresses.aliases).convert(core, dialect);

@@ -36,15 +36,15 @@ final class ArtemisSecurity {
     private static final String TEMPORARY_NAME = "00000000-0000-0000-0000-000000000000";
 
     /** A security-setting. One for {@code address::queue} has the address as its pattern, and only restricts. */
-    private record Match(Item item, Wildcard pattern, boolean ofQueue, Map<String, Set<String>> roles) {
+    private record Match(ConfigItem item, Wildcard pattern, boolean ofQueue, Map<String, Set<String>> roles) {
         boolean permits(String role, Right right) {
             return right.needs.stream()
                     .allMatch(type -> roles.getOrDefault(type, Set.of()).contains(role));
         }
     }
 
-    private final Sources sources;
-    private final Target target;
+    private final SourceFiles sources;
+    private final TargetConfig target;
     private final List<Match> matches = new ArrayList<>();
 
     /** Queues whose rights are those of an address with another name. */
@@ -52,19 +52,19 @@ final class ArtemisSecurity {
 
     private final List<Wildcard> temporaryNames = new ArrayList<>(List.of(Wildcard.literal(TEMPORARY_NAME)));
 
-    ArtemisSecurity(Sources sources, Target target, Map<Wildcard, Wildcard> aliases) {
+    ArtemisSecurity(SourceFiles sources, TargetConfig target, Map<Wildcard, Wildcard> aliases) {
         this.aliases = aliases;
         this.sources = sources;
         this.target = target;
     }
 
-    static boolean isEnabled(Item core) {
+    static boolean isEnabled(ConfigItem core) {
         return core.child("security-enabled").isEmpty() || core.isOn("security-enabled");
     }
 
-    void convert(Item core, Optional<Item> dialect) {
+    void convert(ConfigItem core, Optional<ConfigItem> dialect) {
         extensions(core);
-        List<Item> switches = core.named("security-enabled");
+        List<ConfigItem> switches = core.named("security-enabled");
         if (!isEnabled(core)) {
             switches.forEach(item -> item.converted("no users and no access rules"));
             core.named("security-settings").forEach(item -> item.unnecessary("security is disabled"));
@@ -79,15 +79,15 @@ final class ArtemisSecurity {
                 .flatMap(name -> core.named(name).stream())
                 .forEach(space -> temporaryNames.add(Wildcard.literal(space.value() + "." + TEMPORARY_NAME)));
         Map<String, List<String>> mapped = new TreeMap<>();
-        for (Item mapping : core.at("security-settings/role-mapping")) {
+        for (ConfigItem mapping : core.at("security-settings/role-mapping")) {
             mapped.computeIfAbsent(mapping.take("from", ""), any -> new ArrayList<>())
-                    .addAll(Item.list(mapping.take("to", "")));
+                    .addAll(ConfigItem.list(mapping.take("to", "")));
             mapping.converted("both roles get the grants");
         }
-        Map<String, Item> latest = new LinkedHashMap<>();
-        for (Item item : core.at("security-settings/security-setting")) {
-            Optional.ofNullable(
-                            latest.put(item.child("match").map(Item::exactValue).orElse(""), item))
+        Map<String, ConfigItem> latest = new LinkedHashMap<>();
+        for (ConfigItem item : core.at("security-settings/security-setting")) {
+            Optional.ofNullable(latest.put(
+                            item.child("match").map(ConfigItem::exactValue).orElse(""), item))
                     .ifPresent(earlier -> earlier.tree()
                             .forEach(part -> part.unnecessary("Artemis uses the last setting of a match")));
         }
@@ -109,8 +109,8 @@ final class ArtemisSecurity {
     }
 
     /** Code and overrides that can reject clients. */
-    private void extensions(Item core) {
-        for (Item plugin : core.at("broker-plugins/broker-plugin")) {
+    private void extensions(ConfigItem core) {
+        for (ConfigItem plugin : core.at("broker-plugins/broker-plugin")) {
             if (plugin.value("class-name", "")
                     .matches("org\\.apache\\.activemq\\..*\\.(Logging|Notification)ActiveMQServerPlugin")) {
                 plugin.unsupported("use the audit log and metrics");
@@ -124,7 +124,7 @@ final class ArtemisSecurity {
                 .forEach(target.access::distrust);
         sources.find("broker.properties")
                 .ifPresent(file -> file.properties().keySet().forEach(key -> {
-                    Item item = sources.root(file.name(), key);
+                    ConfigItem item = sources.root(file.name(), key);
                     item.unsupported("broker.properties is not converted; move the value into broker.xml");
                     if (key.matches("(?i).*(security|acceptor|plugin|interceptor|jaas|wildcard).*")) {
                         target.access.distrust(item);
@@ -149,18 +149,19 @@ final class ArtemisSecurity {
                 .orElse("activemq");
     }
 
-    private void read(Item item, Map<String, List<String>> mapped) {
+    private void read(ConfigItem item, Map<String, List<String>> mapped) {
         item.take("match", "");
-        String[] name = item.child("match").map(Item::exactValue).orElse("").split("::", 2);
+        String[] name =
+                item.child("match").map(ConfigItem::exactValue).orElse("").split("::", 2);
         Match match = new Match(
                 item,
                 Wildcard.of(name[0].replace("activemq.management#", "activemq.management.#"), "#"),
                 name.length > 1,
                 new TreeMap<>());
-        for (Item permission : item.at("permission")) {
+        for (ConfigItem permission : item.at("permission")) {
             String type = permission.take("type", "").replace("TempQueue", "NonDurableQueue");
             Set<String> roles = match.roles.computeIfAbsent(type, any -> new TreeSet<>());
-            roles.addAll(Item.list(permission.take("roles", "")));
+            roles.addAll(ConfigItem.list(permission.take("roles", "")));
             for (String role : permission.value("roles", "").split(",", -1)) { // Artemis maps before it trims
                 roles.addAll(mapped.getOrDefault(role, List.of()));
             }
@@ -190,7 +191,7 @@ final class ArtemisSecurity {
         if (!match.permits(role, right)) {
             match.item.unsupported(denied + ", which amounts to " + String.join(" + ", right.needs) + advice);
         } else if (temporary && temporaryNames.stream().allMatch(name -> permitted(name, role, right))) {
-            target.access.grant(match.item, "role:" + role, right.name, Access.TEMPORARY);
+            target.access.grant(match.item, "role:" + role, right.name, AccessConverter.TEMPORARY);
         } else if (temporary) {
             match.item.unsupported(denied + ", which another match may deny" + advice);
         } else {

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 final class ArtemisSettings {
     private record Rule(String element, String setting, UnaryOperator<String> value) {}
 
-    private record Match(Item item, Wildcard pattern) {}
+    private record Match(ConfigItem item, Wildcard pattern) {}
 
     private static final List<Rule> RULES = List.of(
             new Rule(
@@ -29,13 +29,13 @@ final class ArtemisSettings {
 
     private static final String ROUTING_TYPE = "default-address-routing-type";
 
-    private final Item core;
+    private final ConfigItem core;
     private final ArtemisAddresses addresses;
-    private final Target target;
+    private final TargetConfig target;
     private final List<Match> matches = new ArrayList<>();
     private final List<Match> untranslated = new ArrayList<>();
 
-    ArtemisSettings(Item core, ArtemisAddresses addresses, Target target) {
+    ArtemisSettings(ConfigItem core, ArtemisAddresses addresses, TargetConfig target) {
         this.core = core;
         this.addresses = addresses;
         this.target = target;
@@ -45,7 +45,7 @@ final class ArtemisSettings {
         core.converted(
                 "as in Artemis, dead letters and expired messages are discarded unless an address-setting names their address");
         Set<String> seen = new TreeSet<>();
-        for (Item item : core.at("address-settings/address-setting")) {
+        for (ConfigItem item : core.at("address-settings/address-setting")) {
             String text = item.take("match", "");
             Wildcard pattern = Wildcard.of(text, "#");
             if (pattern.isInternal() || text.equals("activemq.management#")) {
@@ -80,7 +80,7 @@ final class ArtemisSettings {
      * @param needed whether a listener takes addresses without a kind; otherwise only a file that has the element gets rules
      */
     void convertDefaultKinds(boolean needed) {
-        List<Item> origins = new ArrayList<>();
+        List<ConfigItem> origins = new ArrayList<>();
         List<String> rules = new ArrayList<>();
         for (Match match : untranslated) { // a queue for too many names loses no message
             if (match.item.value(ROUTING_TYPE, "").equalsIgnoreCase("ANYCAST")) {
@@ -108,7 +108,7 @@ final class ArtemisSettings {
                 break;
             }
         }
-        for (Item origin : origins.isEmpty() ? List.of(core) : origins) {
+        for (ConfigItem origin : origins.isEmpty() ? List.of(core) : origins) {
             target.set(origin, "gateway.default-kinds", String.join(",", reached));
         }
         if (needed && !reached.isEmpty()) {
@@ -119,14 +119,14 @@ final class ArtemisSettings {
     }
 
     private Map<String, String> ofQueues(Wildcard names) {
-        Item queue = names.isName() ? addresses.queues.get(names.name()) : null;
+        ConfigItem queue = names.isName() ? addresses.queues.get(names.name()) : null;
         Wildcard address = queue == null ? names : addresses.aliases.getOrDefault(names, names);
         Map<String, String> values = new Region(address).settings("queues");
         if (!address.equals(names)) {
             values.replaceAll((key, value) -> value.replace("{name}", address.name()));
         }
         if (queue != null) {
-            queue.child("exclusive").ifPresent(flag -> Target.set(flag, values, "exclusive", flag.value()));
+            queue.child("exclusive").ifPresent(flag -> TargetConfig.set(flag, values, "exclusive", flag.value()));
         }
         return values;
     }
@@ -146,15 +146,17 @@ final class ArtemisSettings {
         /** The argument is Artemis's word for the kind of destination. */
         Map<String, String> settings(String plural) {
             core.child("id-cache-size")
-                    .ifPresent(size -> Target.set(size, values, "duplicate-ids", cacheSize(size.value())));
+                    .ifPresent(size -> TargetConfig.set(size, values, "duplicate-ids", cacheSize(size.value())));
             for (Rule rule : RULES) {
                 find(rule.element)
-                        .ifPresent(item -> Target.set(item, values, rule.setting, rule.value.apply(item.value())));
+                        .ifPresent(
+                                item -> TargetConfig.set(item, values, rule.setting, rule.value.apply(item.value())));
             }
             if (find("max-redelivery-delay").isEmpty()) { // the default is ten times the delay
                 find("redelivery-delay")
                         .filter(delay -> !delay.value().equals("0"))
-                        .ifPresent(delay -> Target.set(delay, values, "redelivery-max-delay", delay.value() + "0ms"));
+                        .ifPresent(delay ->
+                                TargetConfig.set(delay, values, "redelivery-max-delay", delay.value() + "0ms"));
             }
             forwarding("dead-letter", "DLQ.");
             forwarding("expiry", "EXP.");
@@ -165,7 +167,7 @@ final class ArtemisSettings {
         }
 
         private void forwarding(String use, String defaultPrefix) {
-            Optional<Item> own =
+            Optional<ConfigItem> own =
                     find("auto-create-" + use + "-resources").filter(flag -> Boolean.parseBoolean(flag.value()));
             String prefix = value(use + "-queue-prefix", defaultPrefix);
             String template = prefix + "{name}" + value(use + "-queue-suffix", "");
@@ -178,11 +180,11 @@ final class ArtemisSettings {
                     address.unsupported("these messages are kept even if " + name + " is full");
                 }
                 if (own.isEmpty() || name.isEmpty()) {
-                    Target.set(address, values, use + "-queue", addresses.queueFor(address, name));
+                    TargetConfig.set(address, values, use + "-queue", addresses.queueFor(address, name));
                     return;
                 }
                 values.put(use + "-queue", name); // in case the template is refused
-                Target.set(own.get(), values, use + "-queue", template);
+                TargetConfig.set(own.get(), values, use + "-queue", template);
                 if (!addresses.queuesOf(name).isEmpty()) {
                     own.get().unsupported("the queues that " + name + " declares get no copy of these messages");
                 }
@@ -207,14 +209,15 @@ final class ArtemisSettings {
 
         /** Under PAGE the sizes are no limit, but the point at which messages go to disk. */
         private void limits() {
-            Optional<Item> bytes = find("max-size-bytes");
-            Optional<Item> messages = find("max-size-messages");
+            Optional<ConfigItem> bytes = find("max-size-bytes");
+            Optional<ConfigItem> messages = find("max-size-messages");
             find("address-full-policy")
                     .filter(policy -> !policy.value().equals("PAGE"))
                     .ifPresent(policy -> {
-                        bytes.ifPresent(size -> Target.set(size, values, "max-bytes", limit(size.value())));
-                        messages.ifPresent(size -> Target.set(size, values, "max-messages", limit(size.value())));
-                        Target.set(policy, values, "overflow", policy.value().equals("BLOCK") ? "block" : "reject");
+                        bytes.ifPresent(size -> TargetConfig.set(size, values, "max-bytes", limit(size.value())));
+                        messages.ifPresent(size -> TargetConfig.set(size, values, "max-messages", limit(size.value())));
+                        TargetConfig.set(
+                                policy, values, "overflow", policy.value().equals("BLOCK") ? "block" : "reject");
                         if (!policy.value().matches("BLOCK|FAIL")) {
                             policy.unsupported("a send to a full destination fails instead; see overflow: drop-oldest");
                         }
@@ -264,7 +267,7 @@ final class ArtemisSettings {
             long scanMs = core.number("address-queue-scan-period", 30_000);
             find(element)
                     .filter(flag -> Boolean.parseBoolean(flag.value()) && scanMs > 0)
-                    .ifPresent(flag -> Target.set(
+                    .ifPresent(flag -> TargetConfig.set(
                             flag,
                             values,
                             "delete-after-idle",
@@ -272,10 +275,10 @@ final class ArtemisSettings {
         }
 
         private String value(String element, String otherwise) {
-            return find(element).map(Item::value).orElse(otherwise);
+            return find(element).map(ConfigItem::value).orElse(otherwise);
         }
 
-        private Optional<Item> find(String element) {
+        private Optional<ConfigItem> find(String element) {
             List<Match> having = covering.stream()
                     .filter(match -> !match.item.at(element).isEmpty())
                     .toList();

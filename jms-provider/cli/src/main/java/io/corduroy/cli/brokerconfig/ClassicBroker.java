@@ -7,15 +7,15 @@ import java.util.stream.Stream;
 /** Converts {@code activemq.xml}, apart from its policies and security. */
 final class ClassicBroker {
 
-    private final Sources sources;
-    private final Target target;
+    private final SourceFiles sources;
+    private final TargetConfig target;
 
-    ClassicBroker(Sources sources, Target target) {
+    ClassicBroker(SourceFiles sources, TargetConfig target) {
         this.sources = sources;
         this.target = target;
     }
 
-    void convert(Item root, Item broker) {
+    void convert(ConfigItem root, ConfigItem broker) {
         root.tree().filter(item -> item.name.equals("beans")).forEach(beans -> {
             beans.at("beans");
             beans.children.forEach(this::propertyFiles);
@@ -23,8 +23,8 @@ final class ClassicBroker {
         target.set(broker, "gateway.name-syntax", "classic");
         broker.child("persistent").ifPresent(target::persistence);
         broker.child("populateJMSXUserID").ifPresent(flag -> target.set(flag, "login.populate-user-id", flag.value()));
-        for (String kind : Target.KINDS) {
-            for (Item destination : broker.at("destinations/" + kind)) {
+        for (String kind : TargetConfig.KINDS) {
+            for (ConfigItem destination : broker.at("destinations/" + kind)) {
                 destination.child("name").ifPresent(name -> name.unnecessary("the name of a Spring bean"));
                 for (String name : destination.take("physicalName", "").split(",", -1)) {
                     if (target.declare(destination, kind, name.strip()) && kind.equals("queue")) {
@@ -42,8 +42,8 @@ final class ClassicBroker {
                 memory.unnecessary(Advice.MEMORY);
             }
         });
-        Connectors connectors = new Connectors(sources, target);
-        Optional<Item> ssl = broker.child("sslContext").flatMap(outer -> outer.child("sslContext"));
+        ConnectorConverter connectors = new ConnectorConverter(sources, target);
+        Optional<ConfigItem> ssl = broker.child("sslContext").flatMap(outer -> outer.child("sslContext"));
         broker.at("transportConnectors/transportConnector").forEach(item -> connectors.addClassic(item, ssl));
         connectors.convert();
         if (target.settings.containsKey("tls.enabled")) {
@@ -54,7 +54,7 @@ final class ClassicBroker {
         defaults(broker);
     }
 
-    private void defaults(Item broker) {
+    private void defaults(ConfigItem broker) {
         if (broker.child("advisorySupport").isEmpty()) {
             broker.differsByDefault("advisorySupport", "advisory topics are refused; use the metrics or the HTTP API");
         }
@@ -68,7 +68,7 @@ final class ClassicBroker {
         }
     }
 
-    private void propertyFiles(Item bean) {
+    private void propertyFiles(ConfigItem bean) {
         if (!bean.name.equals("property-placeholder")
                 && !bean.value("class", "").endsWith("PlaceholderConfigurer")) {
             return;
@@ -78,13 +78,13 @@ final class ClassicBroker {
                 .filter(item -> item.name.equals("prop"))
                 .forEach(prop -> sources.placeholders.found.put(
                         prop.value("key", ""), prop.text.toString().strip()));
-        Stream<Item> nested = bean.named("property").stream()
+        Stream<ConfigItem> nested = bean.named("property").stream()
                 .filter(property -> property.value("name", "").startsWith("location"))
-                .flatMap(Item::tree)
+                .flatMap(ConfigItem::tree)
                 .filter(item -> item.name.equals("value"));
-        for (Item location :
+        for (ConfigItem location :
                 Stream.concat(bean.named("location").stream(), nested).toList()) {
-            for (String name : Item.list(location.text.toString())) {
+            for (String name : ConfigItem.list(location.text.toString())) {
                 sources.find(name)
                         .ifPresentOrElse(
                                 file -> {
@@ -97,7 +97,7 @@ final class ClassicBroker {
     }
 
     /** A declared consumer queue collects messages before its first consumer connects. */
-    private void bind(Item origin, VirtualQueue queue) {
+    private void bind(ConfigItem origin, VirtualQueue queue) {
         target.declare(origin, "topic", queue.topic().name());
         target.definitions.add(
                 origin,
@@ -113,10 +113,10 @@ final class ClassicBroker {
     }
 
     /** Interceptors replace Classic's default one, which serves virtual topics. */
-    private void virtualDestinations(Item broker) {
+    private void virtualDestinations(ConfigItem broker) {
         String path = "destinationInterceptors/virtualDestinationInterceptor/virtualDestinations/";
         boolean builtIn = false;
-        for (Item topic : broker.at(path + "virtualTopic")) {
+        for (ConfigItem topic : broker.at(path + "virtualTopic")) {
             String name = topic.take("name", ">");
             if (name.startsWith("VirtualTopic.")
                     && topic.take("prefix", "Consumer.*.").equals("Consumer.*.")
@@ -134,11 +134,11 @@ final class ClassicBroker {
         broker.at(path + "compositeTopic").forEach(this::compositeTopic);
     }
 
-    private void compositeTopic(Item composite) {
+    private void compositeTopic(ConfigItem composite) {
         String topic = composite.take("name", "");
         composite.converted("bindings");
         composite.at("forwardTo/queue").forEach(queue -> forward(queue, topic, queue.take("physicalName", ""), ""));
-        for (Item filtered : composite.at("forwardTo/filteredDestination")) {
+        for (ConfigItem filtered : composite.at("forwardTo/filteredDestination")) {
             forward(filtered, topic, filtered.take("queue", ""), filtered.take("selector", ""));
         }
         composite.at("forwardTo/topic").forEach(other -> forward(other, topic, "", ""));
@@ -148,7 +148,7 @@ final class ClassicBroker {
         }
     }
 
-    private void forward(Item origin, String topic, String queue, String selector) {
+    private void forward(ConfigItem origin, String topic, String queue, String selector) {
         boolean exist = target.declared("topic").contains(topic)
                 && target.declared("queue").contains(queue);
         if (queue.isEmpty() || queue.contains(",")) {

@@ -19,17 +19,17 @@ final class ClassicPolicies {
             Map.entry("dead-letter-non-persistent", "false"),
             Map.entry("subscription-limits", "none"));
 
-    private final Item broker;
-    private final Target target;
+    private final ConfigItem broker;
+    private final TargetConfig target;
     private boolean ignoresPriorities;
 
-    ClassicPolicies(Item broker, Target target) {
+    ClassicPolicies(ConfigItem broker, TargetConfig target) {
         this.broker = broker;
         this.target = target;
     }
 
     void convert() {
-        Target.KINDS.forEach(this::rules);
+        TargetConfig.KINDS.forEach(this::rules);
         broker.converted("destinations.defaults has Classic's redelivery, dead letters and expiry");
         broker.at("plugins/redeliveryPlugin").forEach(ClassicPolicies::redeliveryPlugin);
         if (ignoresPriorities) {
@@ -71,13 +71,13 @@ final class ClassicPolicies {
         Map<String, String> values = new TreeMap<>();
         long offlineMs = broker.number("offlineDurableSubscriberTimeout", -1);
         if (kind.equals("topic") && offlineMs >= 0) {
-            Target.set(
+            TargetConfig.set(
                     broker.child("offlineDurableSubscriberTimeout").orElseThrow(),
                     values,
                     "subscription-idle-time",
                     Math.max(1, offlineMs) + "ms");
         }
-        for (Item plugin : broker.at("plugins/discardingDLQBrokerPlugin")) {
+        for (ConfigItem plugin : broker.at("plugins/discardingDLQBrokerPlugin")) {
             if (Boolean.parseBoolean(plugin.take("dropAll", "true"))) {
                 deadLetters(values, plugin, "");
                 plugin.unhandled().forEach(option -> option.unnecessary("dropAll covers every destination"));
@@ -89,17 +89,17 @@ final class ClassicPolicies {
         return values;
     }
 
-    private Map<String, String> policy(Item entry, String kind) {
+    private Map<String, String> policy(ConfigItem entry, String kind) {
         Map<String, String> values = new TreeMap<>(DEFAULTS);
         if (kind.equals("queue")) {
             entry.child("allConsumersExclusiveByDefault")
-                    .ifPresent(flag -> Target.set(flag, values, "exclusive", flag.value()));
+                    .ifPresent(flag -> TargetConfig.set(flag, values, "exclusive", flag.value()));
         } else {
-            for (Item strategy : entry.at("pendingMessageLimitStrategy/constantPendingMessageLimitStrategy")) {
+            for (ConfigItem strategy : entry.at("pendingMessageLimitStrategy/constantPendingMessageLimitStrategy")) {
                 pendingLimit(values, strategy, entry);
             }
         }
-        for (Item shared : entry.at("deadLetterStrategy/sharedDeadLetterStrategy")) {
+        for (ConfigItem shared : entry.at("deadLetterStrategy/sharedDeadLetterStrategy")) {
             shared.named("deadLetterQueue").stream()
                     .filter(queue -> queue.children.isEmpty())
                     .forEach(queue -> queue.unsupported("set dead-letter-queue by hand"));
@@ -120,18 +120,18 @@ final class ClassicPolicies {
     }
 
     /** Classic counts only the messages beyond the prefetch. */
-    private static void pendingLimit(Map<String, String> values, Item strategy, Item entry) {
+    private static void pendingLimit(Map<String, String> values, ConfigItem strategy, ConfigItem entry) {
         long limit = strategy.number("limit", -1);
         long prefetch = entry.number("topicPrefetch", Short.MAX_VALUE);
-        entry.named("topicPrefetch").forEach(Item::advise);
-        Target.set(
+        entry.named("topicPrefetch").forEach(ConfigItem::advise);
+        TargetConfig.set(
                 strategy,
                 values,
                 "subscription-limits",
                 limit > 0 ? "non-durable=" + (limit + prefetch) + ":drop-oldest" : "none");
     }
 
-    private static void individual(Map<String, String> values, Item strategy, String kind) {
+    private static void individual(Map<String, String> values, ConfigItem strategy, String kind) {
         String word = kind.equals("queue") ? "Queue" : "Topic";
         // The options for the other kind have no effect.
         List.of(
@@ -155,22 +155,22 @@ final class ClassicPolicies {
         }
     }
 
-    private static void deadLetters(Map<String, String> values, Item strategy, String queue) {
-        Target.set(strategy, values, "dead-letter-queue", queue);
-        Target.set(
+    private static void deadLetters(Map<String, String> values, ConfigItem strategy, String queue) {
+        TargetConfig.set(strategy, values, "dead-letter-queue", queue);
+        TargetConfig.set(
                 strategy,
                 values,
                 "expiry-queue",
                 strategy.take("processExpired", "").equalsIgnoreCase("false") ? "" : queue);
         strategy.child("processNonPersistent")
-                .ifPresent(flag -> Target.set(flag, values, "dead-letter-non-persistent", flag.value()));
+                .ifPresent(flag -> TargetConfig.set(flag, values, "dead-letter-non-persistent", flag.value()));
     }
 
-    private void idleDeletion(Map<String, String> values, Item entry) {
+    private void idleDeletion(Map<String, String> values, ConfigItem entry) {
         long idleMs = entry.number("inactiveTimeoutBeforeGC", entry.number("inactiveTimoutBeforeGC", 60_000));
-        for (Item flag : entry.named("gcInactiveDestinations")) {
+        for (ConfigItem flag : entry.named("gcInactiveDestinations")) {
             if (Boolean.parseBoolean(flag.value()) && broker.number("schedulePeriodForDestinationPurge", 0) > 0) {
-                Target.set(flag, values, "delete-after-idle", Math.max(1, idleMs) + "ms");
+                TargetConfig.set(flag, values, "delete-after-idle", Math.max(1, idleMs) + "ms");
             } else {
                 flag.unnecessary(
                         "Classic deletes nothing unless this is true and schedulePeriodForDestinationPurge is set");
@@ -179,8 +179,8 @@ final class ClassicPolicies {
     }
 
     /** The memory limit bounds a backlog only if that cannot go to disk. */
-    private void flowControl(Item entry) {
-        Optional<Item> cursor = entry.children.stream()
+    private void flowControl(ConfigItem entry) {
+        Optional<ConfigItem> cursor = entry.children.stream()
                 .filter(policy -> policy.tree().anyMatch(item -> item.name.matches("vm.*Cursor")))
                 .findFirst();
         if ((cursor.isPresent() || target.isInMemory())
@@ -193,7 +193,7 @@ final class ClassicPolicies {
         }
     }
 
-    private static Map<String, String> redelivery(Item policy) {
+    private static Map<String, String> redelivery(ConfigItem policy) {
         Map<String, String> values = new TreeMap<>(Map.of("redelivery-blocking", "false"));
         long count = policy.number("maximumRedeliveries", 6);
         long firstMs = policy.number("initialRedeliveryDelay", 1_000);
@@ -201,11 +201,11 @@ final class ClassicPolicies {
         long mostMs = policy.number("maximumRedeliveryDelay", -1);
         String factor = policy.take("backOffMultiplier", "5");
         boolean grows = policy.isOn("useExponentialBackOff");
-        Target.set(policy, values, "max-deliveries", count < 0 ? "unlimited" : Long.toString(count + 1));
-        Target.set(policy, values, "redelivery-delay", (grows ? firstMs : laterMs) + "ms");
-        Target.set(policy, values, "redelivery-backoff", grows ? factor : "1");
+        TargetConfig.set(policy, values, "max-deliveries", count < 0 ? "unlimited" : Long.toString(count + 1));
+        TargetConfig.set(policy, values, "redelivery-delay", (grows ? firstMs : laterMs) + "ms");
+        TargetConfig.set(policy, values, "redelivery-backoff", grows ? factor : "1");
         if ((grows ? firstMs : laterMs) > 0) {
-            Target.set(
+            TargetConfig.set(
                     policy,
                     values,
                     "redelivery-max-delay",
@@ -217,7 +217,7 @@ final class ClassicPolicies {
         return values;
     }
 
-    private static void redeliveryPlugin(Item plugin) {
+    private static void redeliveryPlugin(ConfigItem plugin) {
         plugin.converted("max-deliveries and redelivery-*");
         plugin.unsupported(
                 "when Classic's own client gives a message up, it is a dead letter at once; put this policy into jms.redeliveryPolicy.* of that client's URL");

@@ -11,20 +11,20 @@ import java.util.stream.Stream;
 /** Classic's choice among the entries of a policy map, for queues or for topics. Only one entry applies to a destination. */
 final class ClassicPolicyMap {
     /** One pattern of an entry, whose text may list several. */
-    record Entry(Item item, String text, Wildcard pattern, Map<String, String> values) {}
+    record Entry(ConfigItem item, String text, Wildcard pattern, Map<String, String> values) {}
 
     private final List<Entry> entries = new ArrayList<>();
     private final Optional<Entry> fallback;
 
     ClassicPolicyMap(
             String kind,
-            List<Item> items,
-            List<Item> defaultEntry,
-            Function<Item, Map<String, String>> settings,
+            List<ConfigItem> items,
+            List<ConfigItem> defaultEntry,
+            Function<ConfigItem, Map<String, String>> settings,
             DestinationRules rules) {
-        for (Item item : items) {
+        for (ConfigItem item : items) {
             String text = item.take(kind, "");
-            for (String name : Item.list(text)) {
+            for (String name : ConfigItem.list(text)) {
                 Entry entry = new Entry(item, text, Wildcard.of(name, ">"), settings.apply(item));
                 entries.add(entry);
                 if (!entry.pattern.understood()) {
@@ -54,7 +54,7 @@ final class ClassicPolicyMap {
             }
         }
         if (matching.stream().map(Entry::values).distinct().count() > 1) {
-            Item chosen = matching.get(0).item;
+            ConfigItem chosen = matching.get(0).item;
             chosen.unsupported("Classic may choose another entry for " + region.name()
                     + (region.open() ? region.isEverything() ? ">" : ".>" : "") + "; this one applies");
         }

@@ -19,19 +19,19 @@ final class ClassicSecurity {
             "(logging|statistics|timeStamping|discardingDLQ|forcePersistencyMode|udpTrace|multicastTrace|subQueueSelectorCache)BrokerPlugin"
                     + "|(redelivery|runtimeConfiguration|traceBrokerPath|connectionDotFile|destinationDotFile)Plugin");
 
-    private final Sources sources;
-    private final Target target;
-    private final Access access;
+    private final SourceFiles sources;
+    private final TargetConfig target;
+    private final AccessConverter access;
 
-    ClassicSecurity(Sources sources, Target target) {
+    ClassicSecurity(SourceFiles sources, TargetConfig target) {
         this.sources = sources;
         this.target = target;
         this.access = target.access;
     }
 
-    void convert(Item broker) {
-        List<Item> lists = broker.at("plugins");
-        List<Item> plugins =
+    void convert(ConfigItem broker) {
+        List<ConfigItem> lists = broker.at("plugins");
+        List<ConfigItem> plugins =
                 lists.stream().flatMap(list -> list.children.stream()).toList();
         // A second plugin of a kind restricts the first, and is left unhandled.
         plugins.stream()
@@ -55,7 +55,7 @@ final class ClassicSecurity {
         broker.at("destinationInterceptors/bean").forEach(access::distrust);
     }
 
-    private void authentication(Item plugin) {
+    private void authentication(ConfigItem plugin) {
         if (plugin.name.startsWith("jaas")) {
             plugin.take("discoverLoginConfig", "");
             new JaasLogins(sources, target, "group").convert(plugin, plugin.take("configuration", "activemq-domain"));
@@ -67,36 +67,36 @@ final class ClassicSecurity {
         String anonymousGroup = plugin.take("anonymousGroup", "anonymous");
         if (Boolean.parseBoolean(plugin.take("anonymousAccessAllowed", ""))) {
             target.set(plugin, "login.anonymous", "true");
-            access.assign(plugin, Access.ANONYMOUS, anonymousGroup);
+            access.assign(plugin, AccessConverter.ANONYMOUS, anonymousGroup);
         }
-        List<Item> users = new ArrayList<>(plugin.at("users/authenticationUser"));
+        List<ConfigItem> users = new ArrayList<>(plugin.at("users/authenticationUser"));
         Collections.reverse(users); // the last of a name counts
-        for (Item user : users) {
+        for (ConfigItem user : users) {
             String name = user.take("username", "");
-            List<String> groups = Item.list(user.take("groups", ""));
+            List<String> groups = ConfigItem.list(user.take("groups", ""));
             if (access.user(
                     user,
                     name,
                     user.at("password").stream()
                             .findFirst()
-                            .map(Item::exactValue)
+                            .map(ConfigItem::exactValue)
                             .orElse(""))) {
                 groups.forEach(group -> access.assign(user, "user:" + name, group));
             }
         }
     }
 
-    private void authorization(Item plugin) {
+    private void authorization(ConfigItem plugin) {
         access.enforce();
         plugin.converted("enforce-access-rules");
         plugin.tree()
                 .filter(item -> item.name.equals("groupClass")
                         && item.value().equals("org.apache.activemq.jaas.GroupPrincipal"))
                 .forEach(item -> item.unnecessary("the default"));
-        for (Item map : plugin.at("map/authorizationMap")) {
+        for (ConfigItem map : plugin.at("map/authorizationMap")) {
             map.at("authorizationEntries/authorizationEntry").forEach(this::entry);
-            for (Item entry : map.at("defaultEntry/authorizationEntry")) {
-                Target.KINDS.forEach(kind -> grant(entry, kind, Wildcard.of(">", ">")));
+            for (ConfigItem entry : map.at("defaultEntry/authorizationEntry")) {
+                TargetConfig.KINDS.forEach(kind -> grant(entry, kind, Wildcard.of(">", ">")));
             }
             temporaries(map);
         }
@@ -107,22 +107,23 @@ final class ClassicSecurity {
                 .forEach(access::distrust);
     }
 
-    private void entry(Item entry) {
-        List<Item> names = Stream.of("queue", "topic", "tempQueue", "tempTopic")
+    private void entry(ConfigItem entry) {
+        List<ConfigItem> names = Stream.of("queue", "topic", "tempQueue", "tempTopic")
                 .flatMap(kind -> entry.at(kind).stream())
                 .toList();
         RIGHTS.forEach(right -> entry.take(right.getKey(), ""));
         if (names.size() != 1
-                || !Target.KINDS.contains(names.get(0).name)
+                || !TargetConfig.KINDS.contains(names.get(0).name)
                 || names.get(0).value().contains("?")) {
             entry.unsupported(
                     "not granted: an entry needs either a queue or a topic, without options; use \"corduroy acl grant\"");
         } else {
-            Item.list(names.get(0).value()).forEach(name -> grant(entry, names.get(0).name, Wildcard.of(name, ">")));
+            ConfigItem.list(names.get(0).value())
+                    .forEach(name -> grant(entry, names.get(0).name, Wildcard.of(name, ">")));
         }
     }
 
-    private void grant(Item entry, String kind, Wildcard pattern) {
+    private void grant(ConfigItem entry, String kind, Wildcard pattern) {
         if (pattern.isInternal()) {
             entry.unnecessary("clients need no rights on advisory topics");
             return;
@@ -148,17 +149,18 @@ final class ClassicSecurity {
     }
 
     /** Without an entry Classic permits everything on temporary destinations. Here the creator can always read one. */
-    private void temporaries(Item map) {
-        Optional<Item> entry = map.at("tempDestinationAuthorizationEntry/tempDestinationAuthorizationEntry").stream()
-                .reduce((first, last) -> last);
+    private void temporaries(ConfigItem map) {
+        Optional<ConfigItem> entry =
+                map.at("tempDestinationAuthorizationEntry/tempDestinationAuthorizationEntry").stream()
+                        .reduce((first, last) -> last);
         Function<String, List<String>> holders =
                 right -> principals(entry.map(item -> item.take(right, "")).orElse("*"));
-        Item origin = entry.orElse(map);
+        ConfigItem origin = entry.orElse(map);
         List<String> readers = holders.apply("read");
-        holders.apply("write").forEach(principal -> access.grant(origin, principal, "send", Access.TEMPORARY));
+        holders.apply("write").forEach(principal -> access.grant(origin, principal, "send", AccessConverter.TEMPORARY));
         for (String principal : holders.apply("admin")) {
             if (readers.contains(principal) || readers.contains("user:*")) {
-                access.grant(origin, principal, "create", Access.TEMPORARY);
+                access.grant(origin, principal, "create", AccessConverter.TEMPORARY);
             } else {
                 origin.unsupported(
                         principal + " lacks read, which create on temporary:* includes; use \"corduroy acl grant\"");
@@ -167,11 +169,11 @@ final class ClassicSecurity {
     }
 
     private List<String> principals(String groups) {
-        if (Item.list(groups).contains("*")) {
+        if (ConfigItem.list(groups).contains("*")) {
             return target.settings.containsKey("login.anonymous")
-                    ? List.of("user:*", Access.ANONYMOUS)
+                    ? List.of("user:*", AccessConverter.ANONYMOUS)
                     : List.of("user:*");
         }
-        return Item.list(groups).stream().map(group -> "role:" + group).toList();
+        return ConfigItem.list(groups).stream().map(group -> "role:" + group).toList();
     }
 }

@@ -27,7 +27,7 @@ public final class ConfigImport {
     /** A new user for administration, because no user of the original gets the admin right. */
     public static final String ADMINISTRATOR = "corduroy-admin";
 
-    private final Target target;
+    private final TargetConfig target;
     private final List<Finding> findings;
 
     /**
@@ -45,10 +45,10 @@ public final class ConfigImport {
             Map<String, String> properties,
             Map<String, String> environment,
             Function<Path, Optional<byte[]>> disk) {
-        Sources sources = new Sources(file, disk, new Placeholders(properties, environment));
-        target = new Target(directory);
-        Item root = sources.xml(new Sources.File(file, disk));
-        Item broker = root.tree()
+        SourceFiles sources = new SourceFiles(file, disk, new PlaceholderResolver(properties, environment));
+        target = new TargetConfig(directory);
+        ConfigItem root = sources.xml(new SourceFiles.File(file, disk));
+        ConfigItem broker = root.tree()
                 .filter(item ->
                         item.name.matches("broker|core") && item.child("server").isEmpty())
                 .findFirst()

@@ -21,7 +21,7 @@ final class DefinitionsFile {
     private final Map<String, Set<String>> sections = new LinkedHashMap<>();
 
     /** Adds an entry from alternating keys and values, and gives its origin a verdict. */
-    boolean add(Item origin, String section, String... fields) {
+    boolean add(ConfigItem origin, String section, String... fields) {
         String entry = IntStream.range(0, fields.length / 2)
                 .filter(i -> !fields[2 * i + 1].isEmpty())
                 .mapToObj(i -> quote(fields[2 * i]) + ": " + quote(fields[2 * i + 1]))

@@ -5,7 +5,7 @@ import io.corduroy.protocol.DestinationSettings;
 import io.corduroy.protocol.DestinationType;
 import io.corduroy.protocol.SettingTable;
 import io.corduroy.server.config.ConfigException;
-import io.corduroy.server.config.Literals;
+import io.corduroy.server.config.LiteralCheck;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -62,7 +62,7 @@ final class DestinationRules {
     }
 
     /** Reports a pattern that is not understood. */
-    void leaveOut(Item origin, Map<String, String> values) {
+    void leaveOut(ConfigItem origin, Map<String, String> values) {
         origin.unsupported(
                 "this form of pattern is not translated, so its settings do not apply; add them to destinations.rules");
         values.forEach((key, value) -> {
@@ -88,14 +88,13 @@ final class DestinationRules {
                 Map<String, String> own = differences(rules.get(i), rules.subList(0, i), defaults);
                 own.keySet().retainAll(keysOf(kind));
                 if (!own.isEmpty()) {
-                    listed.append(
-                            "  - match: "
-                                    + Target.quote(Literals.escapePattern(
-                                            rules.get(i).region.match(kind))) + "\n" + lines("    ", own));
+                    listed.append("  - match: "
+                            + TargetConfig.quote(LiteralCheck.escapePattern(
+                                    rules.get(i).region.match(kind))) + "\n" + lines("    ", own));
                 }
             }
         });
-        return lines(Target.DEFAULTS, defaults) + (listed.isEmpty() ? "" : "destinations.rules:\n" + listed);
+        return lines(TargetConfig.DEFAULTS, defaults) + (listed.isEmpty() ? "" : "destinations.rules:\n" + listed);
     }
 
     /** The settings that a rule for queues or for topics can have. */
@@ -133,7 +132,8 @@ final class DestinationRules {
     private String lines(String prefix, Map<String, String> values) {
         StringBuilder lines = new StringBuilder();
         values.forEach((key, value) -> lines.append(prefix + key + ": "
-                + Target.quote(Literals.escapeValue(key, discards(value) ? keeping.getOrDefault(key, value) : value))
+                + TargetConfig.quote(
+                        LiteralCheck.escapeValue(key, discards(value) ? keeping.getOrDefault(key, value) : value))
                 + "\n"));
         return lines.toString();
     }

@@ -17,23 +17,23 @@ final class JaasLogins {
     private static final String PACKAGE = "org\\.apache\\.activemq\\.(artemis\\.spi\\.core\\.security\\.)?jaas\\.";
     private static final String OPTION = "org.apache.activemq.jaas.";
 
-    private final Sources sources;
-    private final Target target;
+    private final SourceFiles sources;
+    private final TargetConfig target;
     private final String roleWord;
 
     /** The last argument is what the broker's options call a role. */
-    JaasLogins(Sources sources, Target target, String roleWord) {
+    JaasLogins(SourceFiles sources, TargetConfig target, String roleWord) {
         this.sources = sources;
         this.target = target;
         this.roleWord = roleWord;
     }
 
-    void convert(Item origin, String entryName) {
+    void convert(ConfigItem origin, String entryName) {
         target.access.requireLogin();
-        List<Item> entries = sources.find("${java.security.auth.login.config:login.config}")
+        List<ConfigItem> entries = sources.find("${java.security.auth.login.config:login.config}")
                 .map(this::parse)
                 .orElse(List.of());
-        Optional<Item> used =
+        Optional<ConfigItem> used =
                 entries.stream().filter(entry -> entry.name.equals(entryName)).findFirst();
         entries.stream()
                 .filter(entry -> !used.equals(Optional.of(entry)))
@@ -45,10 +45,10 @@ final class JaasLogins {
         }
         origin.converted("login.users");
         used.get().converted("login.users");
-        List<Item> modules = used.get().children;
+        List<ConfigItem> modules = used.get().children;
         boolean reached = true;
         for (int i = 0; i < modules.size(); i++) {
-            Item module = modules.get(i);
+            ConfigItem module = modules.get(i);
             boolean sufficient = module.value().equals("sufficient");
             boolean decides =
                     reached && (sufficient || modules.stream().skip(i + 1L).noneMatch(JaasLogins::isRequired));
@@ -67,18 +67,18 @@ final class JaasLogins {
         }
     }
 
-    private static boolean isRequired(Item module) {
+    private static boolean isRequired(ConfigItem module) {
         return !module.value().matches("sufficient|optional");
     }
 
-    private void guest(Item module) {
+    private void guest(ConfigItem module) {
         target.set(module, "login.anonymous", "true");
         module.converted("only a client without a user name is a guest; wrong credentials are rejected");
         module.child(OPTION + "guest.user").ifPresent(name -> name.unnecessary("a guest has no name"));
-        target.access.assign(module, Access.ANONYMOUS, module.take(OPTION + "guest." + roleWord, "guests"));
+        target.access.assign(module, AccessConverter.ANONYMOUS, module.take(OPTION + "guest." + roleWord, "guests"));
     }
 
-    private void users(Item module) {
+    private void users(ConfigItem module) {
         module.converted("login.users");
         Set<String> names = new TreeSet<>();
         // A line without a value may be a password that slipped onto its own line.
@@ -94,7 +94,7 @@ final class JaasLogins {
                 }));
         file(module, roleWord)
                 .ifPresent(file -> file.properties().forEach((role, members) -> {
-                    Item item = sources.root(file.name(), role);
+                    ConfigItem item = sources.root(file.name(), role);
                     for (String member : members.split(",", -1)) {
                         if (names.contains(member)) {
                             target.access.assign(item, "user:" + member, role);
@@ -108,30 +108,30 @@ final class JaasLogins {
                 }));
     }
 
-    private Optional<Sources.File> file(Item module, String kind) {
+    private Optional<SourceFiles.File> file(ConfigItem module, String kind) {
         String name = module.take(OPTION + "properties." + kind, kind);
-        Optional<Sources.File> file =
+        Optional<SourceFiles.File> file =
                 sources.find(name.startsWith("/") ? name : module.take("baseDir", ".") + "/" + name);
-        Item option = module.child(OPTION + "properties." + kind).orElse(module);
+        ConfigItem option = module.child(OPTION + "properties." + kind).orElse(module);
         file.ifPresentOrElse(found -> module.converted("read " + found.path()), () -> sources.missing(option));
         return file;
     }
 
     /** Reads entries of the form <code>NAME { CLASS FLAG KEY=VALUE; };</code>. A module's value is its flag. */
-    private List<Item> parse(Sources.File file) {
+    private List<ConfigItem> parse(SourceFiles.File file) {
         StreamTokenizer in = new StreamTokenizer(new StringReader(file.text(StandardCharsets.UTF_8)));
         in.ordinaryChars('-', '9');
         "$_-.*0123456789".chars().forEach(c -> in.wordChars(c, c));
         in.slashSlashComments(true);
         in.slashStarComments(true);
-        List<Item> entries = new ArrayList<>();
+        List<ConfigItem> entries = new ArrayList<>();
         try {
             while (in.nextToken() != StreamTokenizer.TT_EOF) {
-                Item entry = sources.root(file.name() + ":" + in.lineno(), word(in));
+                ConfigItem entry = sources.root(file.name() + ":" + in.lineno(), word(in));
                 entries.add(entry);
                 expect(in, '{');
                 while (in.nextToken() != '}') {
-                    Item module = new Item(file.name() + ":" + in.lineno(), word(in), sources.placeholders);
+                    ConfigItem module = new ConfigItem(file.name() + ":" + in.lineno(), word(in), sources.placeholders);
                     entry.children.add(module);
                     in.nextToken();
                     module.text.append(word(in).toLowerCase(Locale.ROOT));

@@ -24,19 +24,19 @@ final class TlsStores {
             "keyStoreAlias",
             "ocspResponderURL");
 
-    private final Sources sources;
-    private final Target target;
+    private final SourceFiles sources;
+    private final TargetConfig target;
 
     /** The key store's content, the demand for client certificates and the trusted ones, once a connector is converted. */
     private List<Object> chosen = List.of();
 
-    TlsStores(Sources sources, Target target) {
+    TlsStores(SourceFiles sources, TargetConfig target) {
         this.sources = sources;
         this.target = target;
     }
 
     /** Sets all TLS settings or none. A later connector must have the same. */
-    boolean convert(Item connector, Item stores) {
+    boolean convert(ConfigItem connector, ConfigItem stores) {
         try {
             for (String option : RESTRICTIONS) {
                 if (connector.isOn(option) || stores.isOn(option)) {
@@ -44,7 +44,7 @@ final class TlsStores {
                 }
             }
             String password = stores.take("keyStorePassword", "");
-            Sources.File file = file(stores, "keyStore");
+            SourceFiles.File file = file(stores, "keyStore");
             KeyStore keys = load(file, password);
             boolean hasKey = false;
             for (String alias : Collections.list(keys.aliases())) {
@@ -75,7 +75,7 @@ final class TlsStores {
             target.settings.put("tls.key-store-password", password);
             return true;
         } catch (IOException | GeneralSecurityException e) {
-            for (Item item : List.of(connector, stores)) {
+            for (ConfigItem item : List.of(connector, stores)) {
                 item.unsupported("the TLS port is not opened: " + e.getMessage()
                         + "; correct that, or set tls.* and the listener's address by hand");
             }
@@ -83,13 +83,13 @@ final class TlsStores {
         }
     }
 
-    private Sources.File file(Item stores, String name) throws IOException {
+    private SourceFiles.File file(ConfigItem stores, String name) throws IOException {
         return sources.find(stores.take(name, stores.take(name + "Path", "")))
                 .orElseThrow(() -> new IOException("the " + name + " file is not named or not found"));
     }
 
-    private static KeyStore load(Sources.File file, String password) throws IOException, GeneralSecurityException {
-        if (Access.isMasked(password)) {
+    private static KeyStore load(SourceFiles.File file, String password) throws IOException, GeneralSecurityException {
+        if (AccessConverter.isMasked(password)) {
             throw new IOException("the password of " + file.name() + " is masked");
         }
         KeyStore store = KeyStore.getInstance("PKCS12"); // also reads JKS

@@ -24,17 +24,17 @@ final class XmlReader extends DefaultHandler2 {
     private static final int MAX_DEPTH = 64;
 
     private final String file;
-    private final Placeholders placeholders;
-    private final Deque<Item> open = new ArrayDeque<>();
+    private final PlaceholderResolver placeholders;
+    private final Deque<ConfigItem> open = new ArrayDeque<>();
     private @Nullable Locator locator;
 
-    private XmlReader(String file, Placeholders placeholders) {
+    private XmlReader(String file, PlaceholderResolver placeholders) {
         this.file = file;
         this.placeholders = placeholders;
-        open.push(new Item(file, "", placeholders));
+        open.push(new ConfigItem(file, "", placeholders));
     }
 
-    static Item read(String file, byte[] bytes, Placeholders placeholders) {
+    static ConfigItem read(String file, byte[] bytes, PlaceholderResolver placeholders) {
         XmlReader reader = new XmlReader(file, placeholders);
         try {
             SAXParserFactory factory = SAXParserFactory.newDefaultInstance();
@@ -46,7 +46,7 @@ final class XmlReader extends DefaultHandler2 {
             parser.setProperty("http://xml.org/sax/properties/declaration-handler", reader);
             // An editor that changes the encoding writes a byte order mark, and leaves the declaration as it was.
             parser.parse(
-                    Sources.afterByteOrderMark(bytes)
+                    SourceFiles.afterByteOrderMark(bytes)
                             .map(text -> new InputSource(new StringReader(text)))
                             .orElseGet(() -> new InputSource(new ByteArrayInputStream(bytes))),
                     reader);
@@ -69,12 +69,12 @@ final class XmlReader extends DefaultHandler2 {
         if (open.size() > MAX_DEPTH) {
             throw new SAXParseException("elements are nested more than " + MAX_DEPTH + " deep", locator);
         }
-        Item item = new Item(
+        ConfigItem item = new ConfigItem(
                 file + ":" + Objects.requireNonNull(locator).getLineNumber(),
                 name.substring(name.indexOf(':') + 1),
                 placeholders);
         for (int i = 0; i < attributes.getLength(); i++) {
-            Item attribute = item.add(attributes.getQName(i), attributes.getValue(i));
+            ConfigItem attribute = item.add(attributes.getQName(i), attributes.getValue(i));
             if (attribute.name.matches("xmlns(:.*)?|.*:schemaLocation|id")) {
                 attribute.unnecessary("XML syntax");
             }

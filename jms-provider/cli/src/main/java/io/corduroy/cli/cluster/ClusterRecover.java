@@ -4,8 +4,8 @@ import io.corduroy.cli.command.Action;
 import io.corduroy.cli.command.ExitCode;
 import io.corduroy.cli.command.OfflineDirectoryOptions;
 import io.corduroy.cli.output.OutputOption;
-import io.corduroy.server.cluster.ReplicasAtRest.Copy;
-import io.corduroy.server.offline.NodeAtRest;
+import io.corduroy.server.cluster.OfflineReplicas.Copy;
+import io.corduroy.server.offline.OfflineNode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Instant;
@@ -65,13 +65,13 @@ final class ClusterRecover extends Action {
     private boolean standalone;
 
     /** A replica and the directory that holds it. */
-    private record Found(NodeAtRest node, Copy copy) {}
+    private record Found(OfflineNode node, Copy copy) {}
 
     @Override
     public Integer call() {
         directory.with(others, nodes -> {
-            NodeAtRest node = nodes.get(0);
-            List<NodeAtRest> rest = nodes.subList(1, nodes.size());
+            OfflineNode node = nodes.get(0);
+            List<OfflineNode> rest = nodes.subList(1, nodes.size());
             node.requireOfCluster(rest);
             List<List<Found>> partitions = look(nodes);
             List<Found> best = partitions.stream().map(found -> found.get(0)).toList();
@@ -97,9 +97,9 @@ final class ClusterRecover extends Action {
     }
 
     /** The replicas of each partition, the most up-to-date first. */
-    private static List<List<Found>> look(List<NodeAtRest> nodes) throws IOException {
+    private static List<List<Found>> look(List<OfflineNode> nodes) throws IOException {
         Map<Integer, List<Found>> partitions = new TreeMap<>();
-        for (NodeAtRest node : nodes) {
+        for (OfflineNode node : nodes) {
             for (Copy copy : node.look()) {
                 partitions
                         .computeIfAbsent(copy.partition(), key -> new ArrayList<>())
@@ -110,7 +110,7 @@ final class ClusterRecover extends Action {
         return List.copyOf(partitions.values());
     }
 
-    private void recover(NodeAtRest node, List<NodeAtRest> rest) throws IOException {
+    private void recover(OfflineNode node, List<OfflineNode> rest) throws IOException {
         if (standalone) {
             node.leaveCluster(rest);
         } else {
@@ -118,7 +118,7 @@ final class ClusterRecover extends Action {
         }
     }
 
-    private String done(NodeAtRest node) {
+    private String done(OfflineNode node) {
         return "Node " + node.node()
                 + (standalone
                         ? " is now standalone. Start it without cluster.nodes."
@@ -166,7 +166,7 @@ final class ClusterRecover extends Action {
     }
 
     /** Names the voters whose directories were not given, since they may have newer data. */
-    private static void askForOthers(List<NodeAtRest> nodes, List<Found> best, PrintWriter err) {
+    private static void askForOthers(List<OfflineNode> nodes, List<Found> best, PrintWriter err) {
         TreeSet<Integer> missing = new TreeSet<>();
         best.forEach(found -> missing.addAll(found.copy().voters()));
         nodes.forEach(node -> missing.remove(node.node()));

@@ -1,7 +1,7 @@
 package io.corduroy.cli.cluster;
 
 import io.corduroy.cli.command.CommandFailure;
-import io.corduroy.cli.command.Confirmation;
+import io.corduroy.cli.command.ConfirmationPrompt;
 import io.corduroy.cli.command.ExitCode;
 import io.corduroy.client.AdminConnection;
 import io.corduroy.metadata.PartitionCounts;
@@ -30,7 +30,8 @@ public final class GrowthNotice {
     }
 
     /** Returns whether to send the request. */
-    public static boolean announce(AdminConnection connection, AdminRequest request, CommandSpec spec) throws JMSException {
+    public static boolean announce(AdminConnection connection, AdminRequest request, CommandSpec spec)
+            throws JMSException {
         boolean dryRun = spec.commandLine().getParseResult().matchedOptionValue(DRY_RUN, false);
         Map<String, String> settings =
                 connection.administer(AdminVerb.CLUSTER_SETTINGS, Map.of()).get(0);
@@ -66,8 +67,8 @@ public final class GrowthNotice {
             err.println("Nothing was changed.");
         }
         err.flush();
-        if (total > count && !dryRun && !Confirmation.isGiven(spec)) {
-            Confirmation.ask("the log partitions cannot be removed again", "grow");
+        if (total > count && !dryRun && !ConfirmationPrompt.isGiven(spec)) {
+            ConfirmationPrompt.ask("the log partitions cannot be removed again", "grow");
         }
         return !dryRun;
     }

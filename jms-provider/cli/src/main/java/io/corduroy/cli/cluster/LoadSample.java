@@ -64,7 +64,7 @@ public record LoadSample(long atMs, List<Map<String, String>> logs) {
                     1_000 * perMs.applyAsDouble(AdminColumn.SENT),
                     1_000 * perMs.applyAsDouble(AdminColumn.ACKNOWLEDGED),
                     1_000 * perMs.applyAsDouble(AdminColumn.END_POSITION),
-                    1_000 * perMs.applyAsDouble(AdminColumn.FORCES));
+                    1_000 * perMs.applyAsDouble(AdminColumn.FSYNCS));
             var busy = new LogLoad.Busy(
                     ownMs / elapsedMs,
                     loopMs.values().stream().reduce(0L, Math::max) / elapsedMs,

@@ -1,6 +1,5 @@
 package io.corduroy.cli.cluster;
 
-import io.corduroy.cli.Main;
 import io.corduroy.cli.command.CommandFailure;
 import io.corduroy.cli.command.ExitCode;
 import io.corduroy.protocol.DestinationName;
@@ -53,7 +52,7 @@ final class LocalCluster implements AutoCloseable {
                         "-Xmx256m",
                         "-cp",
                         System.getProperty("java.class.path"),
-                        Main.class.getName(),
+                        "io.corduroy.cli.Main",
                         "server",
                         "start",
                         "--data",

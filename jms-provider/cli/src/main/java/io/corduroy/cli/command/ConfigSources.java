@@ -18,7 +18,8 @@ import java.util.StringJoiner;
  * @param listen from {@code --listen}
  * @param assignments from {@code --set}
  */
-public record ConfigSources(Optional<Path> file, Optional<String> data, Optional<String> listen, List<String> assignments) {
+public record ConfigSources(
+        Optional<Path> file, Optional<String> data, Optional<String> listen, List<String> assignments) {
 
     /**
      * Reads the file, the environment and the command line; later ones win.

@@ -3,7 +3,7 @@ package io.corduroy.cli.command;
 import io.corduroy.client.AdminConnection;
 import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.client.spi.InspectingFactory;
-import io.corduroy.server.health.Isolation;
+import io.corduroy.server.health.IsolationNotice;
 import jakarta.jms.JMSException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +31,7 @@ public final class ConnectionOptions {
     private Optional<String> url = Optional.empty();
 
     @Mixin
-    public final Credentials credentials = new Credentials();
+    public final CredentialOptions credentials = new CredentialOptions();
 
     private final Map<String, String> environment = System.getenv();
 
@@ -142,7 +142,8 @@ public final class ConnectionOptions {
         if (String.valueOf(e.getMessage()).endsWith(BACKUP_EXISTS)) {
             return ExitCode.CONFLICT;
         }
-        if (Stream.of(Isolation.NO_QUORUM, Isolation.REMOVED).anyMatch(String.valueOf(e.getMessage())::startsWith)) {
+        if (Stream.of(IsolationNotice.NO_QUORUM, IsolationNotice.REMOVED)
+                .anyMatch(String.valueOf(e.getMessage())::startsWith)) {
             return ExitCode.UNREACHABLE;
         }
         return switch (String.valueOf(e.getErrorCode())) {

@@ -1,7 +1,7 @@
 package io.corduroy.cli.command;
 
-import io.corduroy.protocol.DestinationName.Kind;
 import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.DestinationName.Kind;
 import jakarta.jms.Destination;
 import jakarta.jms.JMSException;
 import jakarta.jms.Queue;

@@ -6,7 +6,7 @@ import io.corduroy.log.storage.DirectoryLockedException;
 import io.corduroy.server.config.ConfigException;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.config.Settings;
-import io.corduroy.server.offline.NodeAtRest;
+import io.corduroy.server.offline.OfflineNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,12 +26,12 @@ public final class OfflineDirectoryOptions {
 
     /** An operation on one directory. */
     public interface Step {
-        void run(NodeAtRest node) throws IOException;
+        void run(OfflineNode node) throws IOException;
     }
 
     /** An operation on several directories, that of {@code --data} first. */
     public interface Steps {
-        void run(List<NodeAtRest> nodes) throws IOException;
+        void run(List<OfflineNode> nodes) throws IOException;
     }
 
     /** An operation on the directory that a configuration names. */
@@ -79,11 +79,11 @@ public final class OfflineDirectoryOptions {
         return directory;
     }
 
-    private static void open(NodeConfig config, List<NodeAtRest> opened, List<String> others, Steps steps)
+    private static void open(NodeConfig config, List<OfflineNode> opened, List<String> others, Steps steps)
             throws IOException {
         DirectoryOwner owner = new DirectoryOwner(existingDirectory(config));
         try (owner;
-                NodeAtRest next = NodeAtRest.open(config)) {
+                OfflineNode next = OfflineNode.open(config)) {
             opened.add(next);
             if (others.isEmpty()) {
                 steps.run(opened);

@@ -6,6 +6,7 @@ import picocli.CommandLine.Spec;
 /** A command with access to its picocli model, which has the output streams. */
 public abstract class Subcommand {
     @Spec
-    @SuppressWarnings("NullAway.Init") public // set by picocli
+    @SuppressWarnings("NullAway.Init")
+    public // set by picocli
     CommandSpec spec;
 }

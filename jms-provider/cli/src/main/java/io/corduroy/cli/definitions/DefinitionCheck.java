@@ -3,7 +3,7 @@ package io.corduroy.cli.definitions;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSettings;
 import io.corduroy.protocol.InvalidArgumentException;
-import io.corduroy.protocol.ShareLayout;
+import io.corduroy.protocol.QueueLayout;
 import io.corduroy.selector.Selector;
 import io.corduroy.selector.SelectorException;
 import java.util.Map;
@@ -34,7 +34,7 @@ final class DefinitionCheck {
         Section section = entry.section();
         Map<String, String> given = entry.creation().settings();
         DestinationSettings settings = DestinationSettings.DEFAULTS.with(given);
-        int listed = ShareLayout.partitionsIn(settings.layout()).size();
+        int listed = QueueLayout.partitionsIn(settings.layout()).size();
         boolean partitioned = settings.partitions() > 1 || listed > 1;
         require(
                 entry.fields().values().stream().noneMatch(value -> value.startsWith(DestinationName.OUTBOX_PREFIX)),
@@ -47,7 +47,7 @@ final class DefinitionCheck {
                 listed == 0 || !given.containsKey("partitions") || listed == settings.partitions(),
                 "\"layout\" must list one log partition for each of the " + settings.partitions() + " partitions");
         require(
-                section != Section.QUEUES || !settings.layout().equals(ShareLayout.GATHERED),
+                section != Section.QUEUES || !settings.layout().equals(QueueLayout.GATHERED),
                 "only a topic can be gathered");
         require(section != Section.STREAMS || !entry.isWildcard(), "a wildcard topic cannot be a stream");
     }

@@ -5,7 +5,7 @@ import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSetting;
-import io.corduroy.protocol.ShareLayout;
+import io.corduroy.protocol.QueueLayout;
 import io.corduroy.protocol.routing.Binding;
 import io.corduroy.protocol.routing.TopicPattern;
 import io.corduroy.protocol.routing.VirtualQueue;
@@ -125,21 +125,21 @@ public final class ServerDefinitions {
         String name = cell(row, "name");
         String layout = cell(row, "layout");
         if (section != Section.TOPICS) {
-            return layout.isEmpty() ? "" : ShareLayout.EVEN;
+            return layout.isEmpty() ? "" : QueueLayout.EVEN;
         }
         if (name.startsWith(TopicPattern.PREFIX)) {
             return "";
         }
         if (!layout.isEmpty()) {
-            return ShareLayout.startsOn(layout, ShareLayout.GATHERING_PARTITION)
-                    ? ShareLayout.GATHERED
-                    : ShareLayout.EVEN;
+            return QueueLayout.startsOn(layout, QueueLayout.GATHERING_PARTITION)
+                    ? QueueLayout.GATHERED
+                    : QueueLayout.EVEN;
         }
-        boolean apart = !cell(row, "partition").equals(String.valueOf(ShareLayout.GATHERING_PARTITION));
+        boolean apart = !cell(row, "partition").equals(String.valueOf(QueueLayout.GATHERING_PARTITION));
         return apart
                         && (name.startsWith(VirtualQueue.TOPIC_PREFIX)
                                 || patterns.stream().anyMatch(pattern -> pattern.matches(name)))
-                ? ShareLayout.HASHED
+                ? QueueLayout.HASHED
                 : "";
     }
 

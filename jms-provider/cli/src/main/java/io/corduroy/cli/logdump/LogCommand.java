@@ -5,9 +5,9 @@ import io.corduroy.broker.storage.CheckpointCheck;
 import io.corduroy.cli.command.CommandFailure;
 import io.corduroy.cli.command.CommandGroup;
 import io.corduroy.cli.command.ExitCode;
-import io.corduroy.cli.output.Json;
+import io.corduroy.cli.output.JsonRows;
 import io.corduroy.cli.output.OutputOption;
-import io.corduroy.cli.output.Progress;
+import io.corduroy.cli.output.ProgressReporter;
 import io.corduroy.log.LogInspector;
 import io.corduroy.log.storage.FileStorage;
 import java.io.IOException;
@@ -78,7 +78,7 @@ public final class LogCommand extends CommandGroup {
                                 for (int i = 0; i < batch.recordCount() && left[0] > 0; i++, left[0]--) {
                                     Map<String, String> row = new LinkedHashMap<>(Map.of("log", log.getKey()));
                                     row.putAll(printer.row(batch, i));
-                                    out.println(output.isJson() ? Json.object(row) : line(row));
+                                    out.println(output.isJson() ? JsonRows.object(row) : line(row));
                                 }
                                 return left[0] > 0;
                             },
@@ -233,7 +233,7 @@ public final class LogCommand extends CommandGroup {
     }
 
     private LogInspector.Progress progress() {
-        Progress progress = new Progress(spec.commandLine().getErr(), "read", "bytes");
+        ProgressReporter progress = new ProgressReporter(spec.commandLine().getErr(), "read", "bytes");
         return (doneBytes, totalBytes) -> progress.add(doneBytes - progress.done());
     }
 

@@ -1,9 +1,9 @@
 package io.corduroy.cli.logdump;
 
+import io.corduroy.broker.record.BodyChunkRecord;
 import io.corduroy.broker.record.KafkaBatchRecord;
 import io.corduroy.broker.record.MalformedRecordException;
 import io.corduroy.broker.record.MessageRecord;
-import io.corduroy.broker.record.PieceRecord;
 import io.corduroy.broker.record.RecordType;
 import io.corduroy.broker.record.RelocatedRecord;
 import io.corduroy.log.RecordBatch;
@@ -22,7 +22,7 @@ final class RecordPrinter {
     private static final Map<Integer, String> NAMES = names();
 
     private final MessageRecord message = new MessageRecord();
-    private final PieceRecord chunk = new PieceRecord();
+    private final BodyChunkRecord chunk = new BodyChunkRecord();
     private final RelocatedRecord relocated = new RelocatedRecord();
 
     Map<String, String> row(RecordBatch batch, int index) {
@@ -52,11 +52,11 @@ final class RecordPrinter {
     private void add(Map<String, String> row, int type, ByteBuffer record, long baseTimestampMs) {
         if (type == RecordType.MESSAGE) {
             addMessage(row, record, baseTimestampMs);
-        } else if (type == RecordType.PIECE) {
+        } else if (type == RecordType.CHUNK) {
             addChunk(row, record);
         } else if (type == RecordType.RELOCATED) {
             relocated.readHead(record.duplicate());
-            if (relocated.holder() == RelocatedRecord.PIECE) {
+            if (relocated.holder() == RelocatedRecord.CHUNK) {
                 addChunk(row, record);
             } else {
                 addMessage(row, record, baseTimestampMs);
@@ -74,8 +74,8 @@ final class RecordPrinter {
         chunk.read(record);
         row.put("producer", String.valueOf(chunk.producer()));
         row.put("sequence", String.valueOf(chunk.sequence()));
-        row.put("piece", String.valueOf(chunk.piece()));
-        row.put("piece-bytes", String.valueOf(chunk.bytes().remaining()));
+        row.put("chunk", String.valueOf(chunk.chunk()));
+        row.put("chunk-bytes", String.valueOf(chunk.bytes().remaining()));
     }
 
     private void addMessage(Map<String, String> row, ByteBuffer record, long baseTimestampMs) {
@@ -88,8 +88,8 @@ final class RecordPrinter {
         if (message.transaction() != 0) {
             row.put("transaction", String.valueOf(message.transaction()));
         }
-        if (message.pieces() != 0) {
-            row.put("pieces", String.valueOf(message.pieces()));
+        if (message.chunks() != 0) {
+            row.put("chunks", String.valueOf(message.chunks()));
         }
         row.put("message-bytes", String.valueOf(message.message().remaining()));
     }

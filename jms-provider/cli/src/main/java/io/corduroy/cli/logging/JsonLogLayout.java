@@ -3,7 +3,7 @@ package io.corduroy.cli.logging;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.LayoutBase;
-import io.corduroy.cli.output.Json;
+import io.corduroy.cli.output.JsonRows;
 import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -24,7 +24,7 @@ final class JsonLogLayout extends LayoutBase<ILoggingEvent> {
             fields.put("stack_trace", LogLayout.masked(event, ThrowableProxyUtil.asString(event.getThrowableProxy())));
         }
         return fields.entrySet().stream()
-                .map(field -> Json.string(field.getKey()) + ":" + Json.string(field.getValue()))
+                .map(field -> JsonRows.string(field.getKey()) + ":" + JsonRows.string(field.getValue()))
                 .collect(Collectors.joining(",", "{", "}\n"));
     }
 }

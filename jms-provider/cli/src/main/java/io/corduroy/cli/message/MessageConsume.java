@@ -7,9 +7,9 @@ import io.corduroy.cli.command.DestinationArgument;
 import io.corduroy.cli.command.DurationArgument;
 import io.corduroy.cli.command.ExitCode;
 import io.corduroy.cli.command.FileArgument;
-import io.corduroy.cli.output.Json;
+import io.corduroy.cli.output.JsonRows;
 import io.corduroy.cli.output.OutputOption;
-import io.corduroy.cli.output.Progress;
+import io.corduroy.cli.output.ProgressReporter;
 import io.corduroy.cli.output.StandardOutput;
 import io.corduroy.cli.output.Terminal;
 import io.corduroy.server.text.Printable;
@@ -108,7 +108,7 @@ final class MessageConsume extends Action.OnServer {
         }
         connection.start();
         PrintWriter out = spec.commandLine().getOut();
-        Progress progress = new Progress(spec.commandLine().getErr(), "consumed", "messages");
+        ProgressReporter progress = new ProgressReporter(spec.commandLine().getErr(), "consumed", "messages");
         try (Session session = connection.createSession(Session.CLIENT_ACKNOWLEDGE);
                 MessageConsumer consumer = consumer(session)) {
             while (progress.done() < (outputFile.isPresent() ? Math.min(1, count) : count)) {
@@ -133,9 +133,9 @@ final class MessageConsume extends Action.OnServer {
     /** Prints a line of JSON, or a header line and the body. Returns only if all of it was written. */
     static void write(Message message, PrintWriter out, boolean json, boolean bodyOnly) throws JMSException {
         if (json && !bodyOnly) {
-            String headers = Json.object(MessageRow.jsonHeaders(message));
+            String headers = JsonRows.object(MessageRow.jsonHeaders(message));
             out.append(headers, 0, headers.length() - 1).print(", \"body\": \"");
-            MessageBody.write(message, part -> out.print(Json.stringPart(part)));
+            MessageBody.write(message, part -> out.print(JsonRows.stringPart(part)));
             out.println("\"}");
         } else {
             if (!bodyOnly) {

@@ -5,7 +5,7 @@ import io.corduroy.cli.command.CommandFailure;
 import io.corduroy.cli.command.DestinationArgument;
 import io.corduroy.cli.command.ExitCode;
 import io.corduroy.cli.command.FileArgument;
-import io.corduroy.cli.output.Progress;
+import io.corduroy.cli.output.ProgressReporter;
 import io.corduroy.cli.transfer.ExportWriter;
 import io.corduroy.cli.transfer.MessageCapture;
 import io.corduroy.cli.transfer.PortableMessage;
@@ -116,7 +116,7 @@ final class MessageExport extends Action.OnServer {
         Depth before = depth(connection);
         boolean withDelayed = delayedOnly || (!availableOnly && before.delayed() > 0);
         requireComplete(before.inFlight());
-        Progress progress = new Progress(spec.commandLine().getErr(), "exported", "messages");
+        ProgressReporter progress = new ProgressReporter(spec.commandLine().getErr(), "exported", "messages");
         ExportWriter writer = new ExportWriter(out);
         connection.start();
         try (Session session = connection.createSession()) {
@@ -153,7 +153,7 @@ final class MessageExport extends Action.OnServer {
         return progress.done();
     }
 
-    private static void copy(Enumeration<?> messages, boolean delayed, ExportWriter writer, Progress progress)
+    private static void copy(Enumeration<?> messages, boolean delayed, ExportWriter writer, ProgressReporter progress)
             throws JMSException, IOException {
         while (messages.hasMoreElements()) {
             Message next = (Message) messages.nextElement();

@@ -5,7 +5,7 @@ import io.corduroy.cli.command.CommandFailure;
 import io.corduroy.cli.command.DestinationArgument;
 import io.corduroy.cli.command.ExitCode;
 import io.corduroy.cli.command.FileArgument;
-import io.corduroy.cli.output.Progress;
+import io.corduroy.cli.output.ProgressReporter;
 import io.corduroy.cli.transfer.ExportReader;
 import io.corduroy.cli.transfer.PortableMessage;
 import io.corduroy.cli.transfer.ResumableSender;
@@ -72,7 +72,7 @@ final class MessageImport extends Action.OnServer {
     }
 
     private long validate(Path input, CRC32C checksum) {
-        Progress progress = new Progress(spec.commandLine().getErr(), "validated", "messages");
+        ProgressReporter progress = new ProgressReporter(spec.commandLine().getErr(), "validated", "messages");
         try (InputStream in = new CheckedInputStream(Files.newInputStream(input), checksum)) {
             ExportReader reader = new ExportReader(in);
             for (var next = reader.next(); next.isPresent(); next = reader.next()) {
@@ -91,7 +91,7 @@ final class MessageImport extends Action.OnServer {
         if (skip > 0) {
             spec.commandLine().getErr().println("resuming after message " + skip);
         }
-        Progress progress = new Progress(spec.commandLine().getErr(), "imported", "messages");
+        ProgressReporter progress = new ProgressReporter(spec.commandLine().getErr(), "imported", "messages");
         try (InputStream in = Files.newInputStream(input)) {
             ExportReader reader = new ExportReader(in);
             long read = 0;

@@ -1,6 +1,6 @@
 package io.corduroy.cli.message;
 
-import io.corduroy.cli.output.Json;
+import io.corduroy.cli.output.JsonRows;
 import jakarta.jms.DeliveryMode;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
@@ -58,7 +58,7 @@ final class MessageRow {
     /** Like {@link #headers}, with the properties also as a JSON object that programs can parse. */
     static Map<String, String> jsonHeaders(Message message) throws JMSException {
         Map<String, String> row = headers(message);
-        row.put(Json.PROPERTY_MAP, Json.typedObject(propertyValues(message)));
+        row.put(JsonRows.PROPERTY_MAP, JsonRows.typedObject(propertyValues(message)));
         return row;
     }
 

@@ -7,7 +7,7 @@ import io.corduroy.cli.command.DestinationArgument;
 import io.corduroy.cli.command.DurationArgument;
 import io.corduroy.cli.command.ExitCode;
 import io.corduroy.cli.command.FileArgument;
-import io.corduroy.cli.output.Progress;
+import io.corduroy.cli.output.ProgressReporter;
 import io.corduroy.client.message.CorduroyBytesMessage;
 import io.corduroy.server.text.TextLines;
 import jakarta.jms.BytesMessage;
@@ -148,7 +148,7 @@ final class MessageSend extends Action.OnServer {
             producer.setTimeToLive(timeToLive.ms());
             producer.setDeliveryDelay(delay.ms());
             producer.setDeliveryMode(nonPersistent ? DeliveryMode.NON_PERSISTENT : DeliveryMode.PERSISTENT);
-            Progress progress = new Progress(spec.commandLine().getErr(), "sent", "messages");
+            ProgressReporter progress = new ProgressReporter(spec.commandLine().getErr(), "sent", "messages");
             if (body.lines) {
                 sendLines(session, producer, progress);
             } else if (file != null) {
@@ -169,7 +169,7 @@ final class MessageSend extends Action.OnServer {
         }
     }
 
-    private void sendLines(Session session, MessageProducer producer, Progress progress) throws JMSException {
+    private void sendLines(Session session, MessageProducer producer, ProgressReporter progress) throws JMSException {
         TextLines in = new TextLines(System.in, "standard input");
         try {
             for (Optional<String> line = in.next(); line.isPresent(); line = in.next()) {
@@ -184,7 +184,7 @@ final class MessageSend extends Action.OnServer {
         }
     }
 
-    private static void commitIfDue(Session session, Progress progress, int weight) throws JMSException {
+    private static void commitIfDue(Session session, ProgressReporter progress, int weight) throws JMSException {
         if (progress.add(1) % BATCH == 0 || weight == BATCH) {
             session.commit();
         }

@@ -4,7 +4,7 @@ import io.corduroy.cli.command.Action;
 import io.corduroy.cli.command.CommandFailure;
 import io.corduroy.cli.command.CommandGroup;
 import io.corduroy.cli.command.ConnectionOptions;
-import io.corduroy.cli.command.Credentials;
+import io.corduroy.cli.command.CredentialOptions;
 import io.corduroy.cli.command.DurationArgument;
 import io.corduroy.cli.command.ExitCode;
 import io.corduroy.cli.command.OfflineDirectoryOptions;
@@ -12,7 +12,7 @@ import io.corduroy.cli.server.UrlSource;
 import io.corduroy.server.mirror.FenceRequests;
 import io.corduroy.server.mirror.MirrorControl;
 import io.corduroy.server.mirror.SourceRefusedException;
-import io.corduroy.server.offline.NodeAtRest;
+import io.corduroy.server.offline.OfflineNode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.Optional;
@@ -103,7 +103,7 @@ public final class MirrorCommand extends CommandGroup {
         private Optional<String> url = Optional.empty();
 
         @Mixin
-        private final Credentials credentials = new Credentials();
+        private final CredentialOptions credentials = new CredentialOptions();
 
         @Mixin
         private final OfflineDirectoryOptions directory = new OfflineDirectoryOptions();
@@ -114,7 +114,7 @@ public final class MirrorCommand extends CommandGroup {
                 throw new ParameterException(spec.commandLine(), "give either --url or --data");
             }
             if (url.isEmpty()) {
-                directory.with(NodeAtRest::fence);
+                directory.with(OfflineNode::fence);
                 return report(spec, "The directory is fenced: a server that starts on it refuses clients.");
             }
             try {

@@ -13,7 +13,7 @@ import io.corduroy.cli.transfer.StoredMessages;
 import io.corduroy.log.storage.FileStorage;
 import io.corduroy.protocol.BranchId;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.server.offline.SiteAtRest;
+import io.corduroy.server.offline.OfflineSite;
 import jakarta.jms.JMSException;
 import jakarta.jms.JMSRuntimeException;
 import java.io.FileOutputStream;
@@ -80,7 +80,7 @@ final class MirrorExport extends Action {
             throw new CommandFailure(ExitCode.CONFLICT, target + " already exists");
         }
         directory.with(others, nodes -> {
-            try (SiteAtRest site = new SiteAtRest(nodes)) {
+            try (OfflineSite site = new OfflineSite(nodes)) {
                 if (!cut.isOf(site.logs())) {
                     throw new CommandFailure(
                             ExitCode.CONFLICT,
@@ -131,7 +131,7 @@ final class MirrorExport extends Action {
         DestinationName name = from.name();
         String destination = (name.kind().isQueue() ? "queue:" : "topic:")
                 + name.name()
-                + (from.isStream() ? "?stream.partition=" + name.share() : "");
+                + (from.isStream() ? "?stream.partition=" + name.queuePartition() : "");
         String plain = destination.replaceAll("[^A-Za-z0-9._]", "-");
         Path file =
                 target.resolve(number + "-" + plain.substring(0, Math.min(plain.length(), MAX_NAME_LENGTH)) + ".jsonl");

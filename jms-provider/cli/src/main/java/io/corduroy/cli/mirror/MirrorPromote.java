@@ -1,6 +1,6 @@
 package io.corduroy.cli.mirror;
 
-import io.corduroy.broker.storage.Promotion;
+import io.corduroy.broker.storage.PromotionKind;
 import io.corduroy.cli.command.Action;
 import io.corduroy.cli.command.CommandFailure;
 import io.corduroy.cli.command.DirectoryOwner;
@@ -68,7 +68,7 @@ final class MirrorPromote extends Action {
             if (!rehearsal) {
                 requireLostSource();
             }
-            mirror.promote(rehearsal ? Promotion.REHEARSAL : Promotion.DISASTER);
+            mirror.promote(rehearsal ? PromotionKind.REHEARSAL : PromotionKind.DISASTER);
         }
     }
 

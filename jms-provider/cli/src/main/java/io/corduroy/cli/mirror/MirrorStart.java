@@ -2,7 +2,7 @@ package io.corduroy.cli.mirror;
 
 import io.corduroy.cli.command.Action;
 import io.corduroy.cli.command.CommandFailure;
-import io.corduroy.cli.command.Credentials;
+import io.corduroy.cli.command.CredentialOptions;
 import io.corduroy.cli.command.ExitCode;
 import io.corduroy.cli.server.ServerCommand;
 import io.corduroy.cli.server.ServerRun;
@@ -48,7 +48,7 @@ final class MirrorStart extends Action {
     private String from = "";
 
     @Mixin
-    private final Credentials credentials = new Credentials();
+    private final CredentialOptions credentials = new CredentialOptions();
 
     @Mixin
     private final ServerCommand.ConfigOptions options = new ServerCommand.ConfigOptions();

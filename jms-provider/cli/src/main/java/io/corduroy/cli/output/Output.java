@@ -25,7 +25,7 @@ enum Output {
                             column,
                             Math.max(column.length(), Printable.line(cell).length()),
                             Math::max);
-                    if (!cell.isEmpty() && !Json.isNumber(cell)) {
+                    if (!cell.isEmpty() && !JsonRows.isNumber(cell)) {
                         textual.add(column);
                     }
                 });
@@ -79,7 +79,7 @@ enum Output {
             }
             String before = "[";
             for (Map<String, String> row : rows) {
-                out.print(before + Json.object(row));
+                out.print(before + JsonRows.object(row));
                 before = ",\n ";
             }
             out.println("]");

@@ -1,6 +1,5 @@
 package io.corduroy.cli.server;
 
-import io.corduroy.cli.ArchiveTrainingRun;
 import io.corduroy.cli.command.CommandFailure;
 import io.corduroy.cli.command.Directories;
 import io.corduroy.cli.command.ExitCode;
@@ -12,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 
@@ -32,7 +32,7 @@ final class ServerArchive extends Subcommand implements Callable<Integer> {
         try {
             Path made = work.resolve("made.jsa");
             Path java = Path.of(System.getProperty("java.home"), "bin", "java");
-            Process process = new ProcessBuilder(ArchiveTrainingRun.watched(java, jar, made, work.resolve("data")))
+            Process process = new ProcessBuilder(trainingCommand(java, jar, made, work.resolve("data")))
                     .redirectErrorStream(true)
                     .start();
             String reported = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
@@ -65,5 +65,17 @@ final class ServerArchive extends Subcommand implements Callable<Integer> {
         } catch (URISyntaxException e) {
             throw new IllegalStateException("the jar's location is not a valid URI", e);
         }
+    }
+
+    /** The command line that starts the training run and writes the archive. */
+    private static List<String> trainingCommand(Path java, Path jar, Path archive, Path data) {
+        return List.of(
+                java.toString(),
+                "-XX:ArchiveClassesAtExit=" + archive,
+                "-XX:TieredStopAtLevel=1", // the archive holds no compiled code
+                "-cp",
+                jar.toString(),
+                "io.corduroy.cli.ArchiveTrainingRun",
+                data.toString());
     }
 }

@@ -4,7 +4,7 @@ import io.corduroy.cli.command.CommandGroup;
 import io.corduroy.cli.command.ConfigSources;
 import io.corduroy.cli.command.Subcommand;
 import io.corduroy.server.config.NodeConfig;
-import io.corduroy.server.port.Exposure;
+import io.corduroy.server.port.ExposureCheck;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -83,7 +83,7 @@ public final class ServerCommand extends CommandGroup {
             NodeConfig config = options.sources().read();
             spec.commandLine().getOut().print(showSecrets ? config.toYaml() : config.toMaskedYaml());
             spec.commandLine().getOut().flush();
-            Exposure.check(config);
+            ExposureCheck.check(config);
         }
     }
 }

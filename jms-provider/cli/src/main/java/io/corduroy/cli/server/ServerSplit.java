@@ -1,13 +1,13 @@
 package io.corduroy.cli.server;
 
 import io.corduroy.broker.split.LogSplit;
-import io.corduroy.broker.state.offline.Inventory;
+import io.corduroy.broker.state.offline.SplitInventory;
 import io.corduroy.cli.command.Action;
 import io.corduroy.cli.command.CommandFailure;
 import io.corduroy.cli.command.DirectoryOwner;
 import io.corduroy.cli.command.ExitCode;
 import io.corduroy.cli.command.OfflineDirectoryOptions;
-import io.corduroy.cli.output.Progress;
+import io.corduroy.cli.output.ProgressReporter;
 import io.corduroy.log.storage.FileStorage;
 import io.corduroy.log.storage.Storage;
 import io.corduroy.protocol.InvalidArgumentException;
@@ -143,7 +143,7 @@ final class ServerSplit extends Action {
 
     private void print(LogSplit plan) {
         for (int partition = 1; partition <= partitions; partition++) {
-            Inventory.Totals totals = plan.totalsOf(partition);
+            SplitInventory.Totals totals = plan.totalsOf(partition);
             say("log partition " + partition + ": " + totals.destinations() + " destinations, " + totals.messages()
                     + " messages");
         }
@@ -173,7 +173,7 @@ final class ServerSplit extends Action {
     }
 
     private void write(DirectorySplit split, Path source) throws IOException {
-        Progress progress = new Progress(
+        ProgressReporter progress = new ProgressReporter(
                 spec.commandLine().getErr(), "copied", "of " + (split.log().copiedBytes() >> MIB_SHIFT) + " MiB");
         AtomicLong copiedBytes = new AtomicLong();
         try (Storage storage = FileStorage.open(target)) {

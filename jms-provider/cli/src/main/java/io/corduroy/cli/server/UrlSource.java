@@ -1,7 +1,7 @@
 package io.corduroy.cli.server;
 
 import io.corduroy.cli.command.CommandFailure;
-import io.corduroy.cli.command.Credentials;
+import io.corduroy.cli.command.CredentialOptions;
 import io.corduroy.cli.command.ExitCode;
 import io.corduroy.client.config.BrokerUrl;
 import io.corduroy.client.config.ClientOptions;
@@ -11,7 +11,7 @@ import io.corduroy.client.oauth.OAuthOptions;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.Frame;
 import io.corduroy.server.config.ConfigException;
-import io.corduroy.server.mirror.Source;
+import io.corduroy.server.mirror.MirrorSource;
 import io.corduroy.server.mirror.SourceRefusedException;
 import io.corduroy.server.mirror.StoredSource;
 import io.corduroy.transport.Link;
@@ -25,14 +25,14 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** A mirror's source as a client URL names it, with the client's TLS and OAuth options. */
-public final class UrlSource implements Source {
+public final class UrlSource implements MirrorSource {
 
     private final BrokerUrl url;
     private final LinkConnector connector;
     private final Optional<TokenLinks> tokens;
     private final StoredSource given;
 
-    public UrlSource(String written, Credentials credentials) {
+    public UrlSource(String written, CredentialOptions credentials) {
         this(credentials.forSource(written));
     }
 

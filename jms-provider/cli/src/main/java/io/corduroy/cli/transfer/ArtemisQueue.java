@@ -3,8 +3,8 @@ package io.corduroy.cli.transfer;
 import static io.corduroy.cli.transfer.JmsBridge.call;
 import static io.corduroy.cli.transfer.JmsBridge.get;
 
+import io.corduroy.artemis.message.CoreMessageConverter;
 import io.corduroy.artemis.message.CoreNames;
-import io.corduroy.artemis.message.Messages;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.message.BodyType;
 import jakarta.jms.Connection;
@@ -154,7 +154,7 @@ final class ArtemisQueue implements SourceQueue {
                 continue;
             }
             Object value = message.getObjectProperty(name);
-            if (!name.equals(Messages.REPLY_TO)) {
+            if (!name.equals(CoreMessageConverter.REPLY_TO)) {
                 copy.properties.put(name, value);
             } else if (value != null) {
                 try {

@@ -5,7 +5,7 @@ import io.corduroy.cli.command.CommandFailure;
 import io.corduroy.cli.command.DestinationArgument;
 import io.corduroy.cli.command.DurationArgument;
 import io.corduroy.cli.command.ExitCode;
-import io.corduroy.cli.output.Progress;
+import io.corduroy.cli.output.ProgressReporter;
 import io.corduroy.client.AdminConnection;
 import io.corduroy.client.url.UrlText;
 import io.corduroy.protocol.AdminArgument;
@@ -139,7 +139,7 @@ public final class Migrate extends Action.OnServer {
         if (!follow) {
             return connected(library, this::moveAll);
         }
-        Following following = new Following(spec.commandLine().getErr());
+        FollowMode following = new FollowMode(spec.commandLine().getErr());
         return following.run(() -> connected(library, migration -> {
             if (!migration.follow(ignoreDelayed, following)) {
                 spec.commandLine()
@@ -221,7 +221,7 @@ public final class Migrate extends Action.OnServer {
     }
 
     private void moveAll(Migration migration) throws JMSException, IOException {
-        Progress progress = new Progress(spec.commandLine().getErr(), "migrated", "messages");
+        ProgressReporter progress = new ProgressReporter(spec.commandLine().getErr(), "migrated", "messages");
         boolean empty = migration.run(Math.max(1, idle.ms()), ignoreDelayed, progress::add);
         printTotal(progress.done());
         if (!empty) {

@@ -49,7 +49,7 @@ public final class PortableMessage implements Closeable {
     @Nullable
     String text;
 
-    final Spool bytes = new Spool();
+    final BodySpool bytes = new BodySpool();
     final Map<String, @Nullable Object> map = new LinkedHashMap<>();
     final List<@Nullable Object> stream = new ArrayList<>();
 

@@ -25,7 +25,7 @@ public final class StoredMessages {
         MessageRecord record = found.read();
         ProviderHeaders headers = new ProviderHeaders(
                 found.identity(),
-                CorduroyDestination.of(destination.withShare(0)),
+                CorduroyDestination.of(destination.withQueuePartition(0)),
                 record.persistent(),
                 record.priority(),
                 record.timestampMs(),
@@ -34,13 +34,13 @@ public final class StoredMessages {
                 1,
                 found.origin);
         EncodedMessage view = EncodedMessage.of(record.message());
-        boolean streams = record.pieces() > 0 && view.bodyType() == BodyType.BYTES;
-        Spool spool = new Spool();
+        boolean streams = record.chunks() > 0 && view.bodyType() == BodyType.BYTES;
+        BodySpool spool = new BodySpool();
         try {
             if (!streams) {
                 spool.write(arrayOf(record.message()));
             }
-            for (int chunk = 0; chunk < record.pieces(); chunk++) {
+            for (int chunk = 0; chunk < record.chunks(); chunk++) {
                 spool.write(arrayOf(found.log.chunk(record, chunk)));
             }
             PortableMessage copy = MessageCapture.ofCorduroy(

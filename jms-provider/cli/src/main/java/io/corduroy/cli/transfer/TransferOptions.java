@@ -16,7 +16,8 @@ public final class TransferOptions {
             description = "Bypass duplicate detection by renaming duplicate IDs to JMS_OriginalDuplicateId.")
     private boolean keepDuplicates;
 
-    public ResumableSender open(AdminConnection connection, String job, DestinationArgument target) throws JMSException {
+    public ResumableSender open(AdminConnection connection, String job, DestinationArgument target)
+            throws JMSException {
         return new ResumableSender(connection, job, target.name(), keepDuplicates);
     }
 

@@ -25,7 +25,7 @@ class OutputTest {
                 AdminColumn.DIRECTORY,
                 AdminColumn.DETAIL,
                 AdminColumn.GENERATED)) {
-            assertThat(Json.object(Map.of(column.key(), "42"))).isEqualTo("{\"" + column.key() + "\": \"42\"}");
+            assertThat(JsonRows.object(Map.of(column.key(), "42"))).isEqualTo("{\"" + column.key() + "\": \"42\"}");
         }
     }
 
@@ -68,11 +68,11 @@ class OutputTest {
 
     @Test
     void numbersThatNotEveryReaderKeepsAreText() {
-        assertThat(Json.isNumber("123456789012345")).isTrue();
-        assertThat(Json.isNumber("1234567890123456")).isFalse();
-        assertThat(Json.isNumber("007")).isFalse();
-        assertThat(Json.isNumber("-1.5")).isTrue();
-        assertThat(Json.string("\ud83d\ude80\ud83d")).isEqualTo("\"\ud83d\ude80\\ud83d\"");
+        assertThat(JsonRows.isNumber("123456789012345")).isTrue();
+        assertThat(JsonRows.isNumber("1234567890123456")).isFalse();
+        assertThat(JsonRows.isNumber("007")).isFalse();
+        assertThat(JsonRows.isNumber("-1.5")).isTrue();
+        assertThat(JsonRows.string("\ud83d\ude80\ud83d")).isEqualTo("\"\ud83d\ude80\\ud83d\"");
     }
 
     private static Map<String, String> row(String... cells) {

@@ -30,7 +30,7 @@ public final class TwinNodes implements EmbeddedNodes {
     public TwinNodes() {}
 
     @Override
-    public Share open(String directory, Map<String, String> options) throws IOException {
+    public Handle open(String directory, Map<String, String> options) throws IOException {
         if (options.containsKey("bad")) {
             throw new IllegalArgumentException("unknown setting bad");
         }
@@ -70,7 +70,7 @@ public final class TwinNodes implements EmbeddedNodes {
             @Override
             public void onClosed(Link<Frame> link, CloseReason reason) {}
         });
-        return new Share() {
+        return new Handle() {
             @Override
             public Link<Frame> connect(Loop loop, LinkHandler<Frame> handler) {
                 return transport.connect(loop, "twin", handler);
@@ -91,7 +91,7 @@ public final class TwinNodes implements EmbeddedNodes {
                 welcome.maxFrameBytes(),
                 welcome.maxMessageBytes(),
                 welcome.wholeBytes(),
-                welcome.pieceBytes(),
+                welcome.chunkBytes(),
                 welcome.heartbeatMs(),
                 welcome.user(),
                 welcome.userIdRequired(),

@@ -43,7 +43,7 @@ final class ConfiguredBroker
     /** Present if no URL is configured. */
     private final Optional<EmbeddedBroker> own;
     /** Present if the configured URL names an embedded broker. */
-    private final Optional<EmbeddedNodes.Share> shared;
+    private final Optional<EmbeddedNodes.Handle> shared;
 
     /** Weak, because each health check makes a factory. */
     private final Set<CorduroyConnectionFactory> factories =
@@ -72,7 +72,7 @@ final class ConfiguredBroker
             }
             url = nonBlank("corduroy.url", configured);
             own = Optional.empty();
-            shared = new CorduroyXAConnectionFactory(url).shareEmbedded();
+            shared = new CorduroyXAConnectionFactory(url).openEmbedded();
         }
     }
 
@@ -196,6 +196,6 @@ final class ConfiguredBroker
     @Override
     public void close() {
         own.ifPresent(EmbeddedBroker::close);
-        shared.ifPresent(EmbeddedNodes.Share::close);
+        shared.ifPresent(EmbeddedNodes.Handle::close);
     }
 }

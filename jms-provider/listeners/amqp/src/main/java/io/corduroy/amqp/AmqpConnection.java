@@ -16,7 +16,7 @@ import org.apache.qpid.protonj2.types.transport.ErrorCondition;
 final class AmqpConnection {
     final AmqpSocket socket;
     final GatewayConnection calls;
-    final Transactions transactions;
+    final AmqpTransactions transactions;
     final String container;
 
     /** Empty unless the client has claimed its container ID. */
@@ -35,11 +35,11 @@ final class AmqpConnection {
         this.container = container;
         this.clientId = clientId;
         this.isQpidJms = isQpidJms;
-        transactions = new Transactions(calls);
+        transactions = new AmqpTransactions(calls);
         calls.addHandles(Gateway.handlesOf(container));
     }
 
-    void execute(Frames.Frame frame) throws AmqpException {
+    void execute(AmqpFrameCodec.Frame frame) throws AmqpException {
         AmqpSession session = sessions.get(frame.channel());
         if (session == null && frame.performative() instanceof Begin begin && !begin.hasRemoteChannel()) {
             AmqpSession begun = new AmqpSession(this, frame.channel(), begin);
@@ -67,8 +67,8 @@ final class AmqpConnection {
     /** A completion whose failure goes to the handler, unless it ends the connection. */
     <T> Completion<T> completion(Consumer<T> onDone, Consumer<ErrorCondition> onRefused) {
         return Completion.of(onDone, failure -> {
-            if (!Errors.isOfConnection(failure)) {
-                onRefused.accept(Errors.of(failure));
+            if (!AmqpErrors.isOfConnection(failure)) {
+                onRefused.accept(AmqpErrors.of(failure));
             } else if (socket.link.isOpen()) {
                 socket.onFailed(failure);
             }

@@ -12,6 +12,6 @@ final class AmqpException extends Exception {
 
     AmqpException(Symbol condition, @Nullable String description) {
         super(description, null, false, false);
-        error = Errors.of(condition, String.valueOf(description));
+        error = AmqpErrors.of(condition, String.valueOf(description));
     }
 }

@@ -1,6 +1,6 @@
 package io.corduroy.amqp;
 
-import io.corduroy.amqp.message.Addresses;
+import io.corduroy.amqp.message.AddressConverter;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Nothing;
 import io.corduroy.gateway.Gateway;
@@ -124,7 +124,7 @@ abstract class AmqpLink {
 
     static DestinationName destinationOf(@Nullable String address, Kind suggested) throws AmqpException {
         try {
-            return Addresses.parse(address, suggested);
+            return AddressConverter.parse(address, suggested);
         } catch (IllegalArgumentException e) {
             throw new AmqpException(AmqpError.INVALID_FIELD, e.getMessage());
         }

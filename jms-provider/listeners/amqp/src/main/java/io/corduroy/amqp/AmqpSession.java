@@ -58,7 +58,7 @@ final class AmqpSession {
                 .setOutgoingWindow(WINDOW));
     }
 
-    void execute(Frames.Frame frame) throws AmqpException {
+    void execute(AmqpFrameCodec.Frame frame) throws AmqpException {
         Object performative = frame.performative();
         if (ended) { // the client has not seen the error yet
             drop(performative);
@@ -101,7 +101,7 @@ final class AmqpSession {
     private @Nullable AmqpLink find(long handle) {
         AmqpLink link = links.get(handle);
         if (link == null) {
-            end(Errors.of(SessionError.UNATTACHED_HANDLE, "handle " + handle + " has no link"));
+            end(AmqpErrors.of(SessionError.UNATTACHED_HANDLE, "handle " + handle + " has no link"));
         }
         return link;
     }

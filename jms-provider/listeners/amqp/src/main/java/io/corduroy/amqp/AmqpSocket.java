@@ -1,11 +1,11 @@
 package io.corduroy.amqp;
 
-import io.corduroy.amqp.message.Addresses;
+import io.corduroy.amqp.message.AddressConverter;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
-import io.corduroy.gateway.Credentials;
 import io.corduroy.gateway.Gateway;
-import io.corduroy.gateway.Login;
+import io.corduroy.gateway.GatewayCredentials;
+import io.corduroy.gateway.LoginRequest;
 import io.corduroy.gateway.StreamSocket;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.transport.Link;
@@ -48,7 +48,7 @@ final class AmqpSocket extends StreamSocket {
         OPEN
     }
 
-    final Frames frames;
+    final AmqpFrameCodec frames;
     final boolean forceDurable;
 
     /** The client is told half of it (2.4.5). */
@@ -57,14 +57,14 @@ final class AmqpSocket extends StreamSocket {
     private final SaslExchange sasl = new SaslExchange(this, this::onAuthenticated);
     private boolean namesProduct;
     private State state = State.HEADER;
-    private @Nullable Credentials credentials;
+    private @Nullable GatewayCredentials credentials;
     private @Nullable AmqpConnection connection;
 
     AmqpSocket(Gateway gateway, Link<ByteBuffer> link, boolean forceDurable, int idleTimeoutMs) {
         super(gateway, link);
         this.forceDurable = forceDurable;
         this.idleTimeoutMs = idleTimeoutMs;
-        frames = new Frames(link);
+        frames = new AmqpFrameCodec(link);
     }
 
     @Override
@@ -74,7 +74,7 @@ final class AmqpSocket extends StreamSocket {
             return;
         }
         try {
-            Frames.Frame frame = frames.read(in);
+            AmqpFrameCodec.Frame frame = frames.read(in);
             if (frame != null) {
                 AmqpTrace.onReceived(link, frame);
                 execute(frame);
@@ -128,13 +128,13 @@ final class AmqpSocket extends StreamSocket {
         }
     }
 
-    private void onAuthenticated(Credentials checked) {
+    private void onAuthenticated(GatewayCredentials checked) {
         credentials = checked;
         awaitLogin(); // Qpid JMS sends Open only when the application first uses the connection
         state = State.HEADER;
     }
 
-    private void execute(Frames.Frame frame) throws AmqpException {
+    private void execute(AmqpFrameCodec.Frame frame) throws AmqpException {
         if (state == State.SASL) {
             sasl.onFrame(frame.performative());
         } else if (connection != null && frame.performative() instanceof Close) {
@@ -155,20 +155,21 @@ final class AmqpSocket extends StreamSocket {
     }
 
     private void open(Open open) throws AmqpException {
-        if (open.getMaxFrameSize() < Frames.MIN_BYTES) {
-            throw new AmqpException(AmqpError.INVALID_FIELD, "max-frame-size must be at least " + Frames.MIN_BYTES);
+        if (open.getMaxFrameSize() < AmqpFrameCodec.MIN_BYTES) {
+            throw new AmqpException(
+                    AmqpError.INVALID_FIELD, "max-frame-size must be at least " + AmqpFrameCodec.MIN_BYTES);
         }
-        frames.maxSentBytes = (int) Math.min(open.getMaxFrameSize(), Frames.MAX_BYTES);
+        frames.maxSentBytes = (int) Math.min(open.getMaxFrameSize(), AmqpFrameCodec.MAX_BYTES);
         long clientTimeoutMs = open.getIdleTimeout();
         String container = open.getContainerId();
-        String clientId = Addresses.has(open.getDesiredCapabilities(), SOLE_CONNECTION) ? container : "";
+        String clientId = AddressConverter.has(open.getDesiredCapabilities(), SOLE_CONNECTION) ? container : "";
         Map<Symbol, Object> about = Objects.requireNonNullElse(open.getProperties(), Map.of());
         namesProduct = about.containsKey(Symbol.valueOf("product"));
         boolean isQpidJms = "QpidJMS".equals(about.get(Symbol.valueOf("product")));
-        String product = Login.productOf(
+        String product = LoginRequest.productOf(
                 about.getOrDefault(Symbol.valueOf("product"), "AMQP"), about.get(Symbol.valueOf("version")));
         logIn(
-                new Login(
+                new LoginRequest(
                         Objects.requireNonNull(credentials),
                         clientId,
                         product,
@@ -180,7 +181,7 @@ final class AmqpSocket extends StreamSocket {
                                 opened.awaitPredecessor(); // only a client ID displaces the connection of a failed node
                             }
                             connection = new AmqpConnection(this, opened, container, clientId, isQpidJms);
-                            writeOpen("topic-prefix", Addresses.TOPIC_PREFIX);
+                            writeOpen("topic-prefix", AddressConverter.TOPIC_PREFIX);
                             link.setReadIdle(idleTimeoutMs);
                             if (clientTimeoutMs > 0) {
                                 link.lowerWriteIdle((int) Math.max(MIN_HEARTBEAT_MS, clientTimeoutMs / 2));
@@ -193,7 +194,7 @@ final class AmqpSocket extends StreamSocket {
         state = State.OPEN;
         write(new Open()
                 .setContainerId("corduroy")
-                .setMaxFrameSize(Frames.MAX_BYTES)
+                .setMaxFrameSize(AmqpFrameCodec.MAX_BYTES)
                 .setIdleTimeout(idleTimeoutMs / 2)
                 .setOfferedCapabilities(Stream.of(SOLE_CONNECTION, "ANONYMOUS-RELAY", "SHARED-SUBS", "DELAYED_DELIVERY")
                         .map(Symbol::valueOf)
@@ -226,7 +227,7 @@ final class AmqpSocket extends StreamSocket {
 
     @Override
     public void onFailed(Failure failure) {
-        fail(failure.code(), Errors.of(failure));
+        fail(failure.code(), AmqpErrors.of(failure));
     }
 
     @Override

@@ -20,7 +20,7 @@ final class AmqpTrace {
 
     private AmqpTrace() {}
 
-    static void onReceived(Link<?> link, Frames.Frame frame) {
+    static void onReceived(Link<?> link, AmqpFrameCodec.Frame frame) {
         if (TRACE.isOn(link)) {
             TRACE.onReceived(
                     link,

@@ -1,16 +1,16 @@
 package io.corduroy.amqp;
 
-import io.corduroy.amqp.message.Addresses;
+import io.corduroy.amqp.message.AddressConverter;
 import io.corduroy.amqp.message.ToAmqp;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
 import io.corduroy.client.engine.Nothing;
 import io.corduroy.client.engine.routing.ConsumerTarget;
+import io.corduroy.gateway.DeliveryOutcome;
 import io.corduroy.gateway.InboundMessage;
-import io.corduroy.gateway.Outcome;
 import io.corduroy.gateway.OversizedException;
 import io.corduroy.gateway.Receiver;
-import io.corduroy.gateway.Unsettled;
+import io.corduroy.gateway.UnsettledMessage;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.SubscriptionSpec;
@@ -38,7 +38,7 @@ final class ConsumerLink extends AmqpLink implements Receiver.Listener {
     private final Set<SentDelivery> unsettled = new LinkedHashSet<>();
     private final boolean presettles;
     private final long maxBytes;
-    private final @Nullable Outcome defaultOutcome;
+    private final @Nullable DeliveryOutcome defaultOutcome;
     private SubscriptionSpec subscription = SubscriptionSpec.OF_QUEUE;
     private @Nullable Receiver receiver;
 
@@ -77,13 +77,13 @@ final class ConsumerLink extends AmqpLink implements Receiver.Listener {
         if (source == null) {
             lookedUp = true;
             Symbol[] wanted = request.getDesiredCapabilities();
-            SubscriptionSpec.Kind kind = Addresses.has(wanted, "shared")
+            SubscriptionSpec.Kind kind = AddressConverter.has(wanted, "shared")
                     ? SubscriptionSpec.Kind.SHARED_DURABLE
                     : SubscriptionSpec.Kind.UNSHARED_DURABLE;
             connection.calls.findDurable(
-                    Sources.subscription(kind, request.getName(), wanted, connection, false),
+                    SourceConverter.subscription(kind, request.getName(), wanted, connection, false),
                     completion.after(stored -> {
-                        response.setSource(Sources.of(stored));
+                        response.setSource(SourceConverter.of(stored));
                         consume(
                                 new ConsumerTarget(
                                         stored.visibleName(), stored.subscription(), stored.selector(), false, 0),
@@ -91,21 +91,21 @@ final class ConsumerLink extends AmqpLink implements Receiver.Listener {
                     }));
             return;
         }
-        DestinationName.Kind kind = Addresses.has(source.getCapabilities(), "shared")
+        DestinationName.Kind kind = AddressConverter.has(source.getCapabilities(), "shared")
                 ? DestinationName.Kind.TOPIC
-                : Addresses.kindOf(source.getCapabilities());
+                : AddressConverter.kindOf(source.getCapabilities());
         DestinationName name = source.isDynamic() ? newTemporary(kind) : destinationOf(source.getAddress(), kind);
-        boolean bare = !source.isDynamic() && Addresses.isBare(source.getAddress(), source.getCapabilities());
+        boolean bare = !source.isDynamic() && AddressConverter.isBare(source.getAddress(), source.getCapabilities());
         withKind(name, bare, completion, found -> open(source, found, request, response, completion));
     }
 
     private void open(
             Source source, DestinationName name, Attach request, Attach response, Completion<Nothing> completion)
             throws AmqpException {
-        ConsumerTarget target = Sources.toTarget(source, name, request.getName(), connection);
+        ConsumerTarget target = SourceConverter.toTarget(source, name, request.getName(), connection);
         browses = name.kind().isQueue() && "copy".equals(String.valueOf(source.getDistributionMode()));
         if (source.isDynamic()) {
-            response.setSource(source.setAddress(Addresses.text(name)));
+            response.setSource(source.setAddress(AddressConverter.text(name)));
             createTemporary(name, completion.after(created -> consume(target, completion)));
         } else if (target.subscription().kind() == SubscriptionSpec.Kind.UNSHARED_DURABLE
                 && name.name().contains("::")) {
@@ -119,7 +119,7 @@ final class ConsumerLink extends AmqpLink implements Receiver.Listener {
     private void consumeQualified(ConsumerTarget target, Completion<Nothing> completion) {
         consume(target, Completion.of(completion::onDone, failure -> {
             if (failure.isInvalidName() && isOpen()) {
-                consume(Sources.asShared(target), completion);
+                consume(SourceConverter.asShared(target), completion);
             } else {
                 completion.onFailed(failure);
             }
@@ -144,14 +144,14 @@ final class ConsumerLink extends AmqpLink implements Receiver.Listener {
         return Objects.requireNonNull(receiver);
     }
 
-    Optional<Outcome> defaultOutcome() {
+    Optional<DeliveryOutcome> defaultOutcome() {
         return Optional.ofNullable(defaultOutcome);
     }
 
     @Override
     void onFlow(Flow flow) {
         if (flow.getProperties() != null && flow.getProperties().get(Symbol.valueOf("txn-id")) != null) {
-            fail(Errors.of(
+            fail(AmqpErrors.of(
                     AmqpError.NOT_IMPLEMENTED,
                     "transactional acquisition is not supported; give the outcome in the transaction"));
             return;
@@ -204,7 +204,7 @@ final class ConsumerLink extends AmqpLink implements Receiver.Listener {
     }
 
     @Override
-    public void onMessage(InboundMessage message, Unsettled held) throws JMSException {
+    public void onMessage(InboundMessage message, UnsettledMessage held) throws JMSException {
         OutgoingMessage next =
                 new OutgoingMessage(ToAmqp.convert(message, connection.socket.gateway.nowMs()), held, message);
         if (next.sizeBytes > maxBytes) {
@@ -225,7 +225,7 @@ final class ConsumerLink extends AmqpLink implements Receiver.Listener {
         if (withdrawn && browses) { // a browser would not get it again
             return;
         } else if (withdrawn) {
-            receiver().release(List.of(waiting.held), Outcome.UNSEEN, Completion.ignored());
+            receiver().release(List.of(waiting.held), DeliveryOutcome.UNSEEN, Completion.ignored());
         }
         if (withdrawn || write(waiting)) {
             dropUnsent();
@@ -287,7 +287,7 @@ final class ConsumerLink extends AmqpLink implements Receiver.Listener {
 
     /** Deliveries that the client has settled have failed. It still holds the others (4.4.4.2). */
     static void onRolledBack(List<SentDelivery> retired) {
-        Map<ConsumerLink, List<Unsettled>> failed = new LinkedHashMap<>();
+        Map<ConsumerLink, List<UnsettledMessage>> failed = new LinkedHashMap<>();
         for (SentDelivery each : retired) {
             if (each.settledByClient) {
                 each.link.forget(each);
@@ -297,7 +297,8 @@ final class ConsumerLink extends AmqpLink implements Receiver.Listener {
                 each.link.session.sent.await(each);
             }
         }
-        failed.forEach((link, messages) -> link.receiver().release(messages, Outcome.FAILED, Completion.ignored()));
+        failed.forEach(
+                (link, messages) -> link.receiver().release(messages, DeliveryOutcome.FAILED, Completion.ignored()));
     }
 
     /**
@@ -311,12 +312,12 @@ final class ConsumerLink extends AmqpLink implements Receiver.Listener {
         dropUnsent();
         List<SentDelivery> all = List.copyOf(unsettled);
         all.forEach(this::forget);
-        List<Unsettled> seen = all.stream()
+        List<UnsettledMessage> seen = all.stream()
                 .filter(each -> each.processed)
                 .map(each -> each.handle)
                 .toList();
         if (receiver != null && connection.isQpidJms) {
-            receiver.close(seen, Outcome.RETURNED, Completion.ignored());
+            receiver.close(seen, DeliveryOutcome.RETURNED, Completion.ignored());
         } else if (receiver != null) {
             receiver.closeUnreported(seen, Completion.ignored());
         }
@@ -347,8 +348,8 @@ final class ConsumerLink extends AmqpLink implements Receiver.Listener {
     public void onClosed(Failure failure) {
         fail(
                 failure.code() == ErrorCode.DESTINATION_UNKNOWN
-                        ? Errors.of(AmqpError.RESOURCE_DELETED, failure.text())
-                        : Errors.of(failure));
+                        ? AmqpErrors.of(AmqpError.RESOURCE_DELETED, failure.text())
+                        : AmqpErrors.of(failure));
         if (failure.code() == ErrorCode.MESSAGE_TOO_LARGE && connection.isQpidJms) {
             connection.socket.onFailed(failure); // its browser would end as if it had shown every message
         }

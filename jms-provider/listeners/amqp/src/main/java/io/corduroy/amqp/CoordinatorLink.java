@@ -1,6 +1,6 @@
 package io.corduroy.amqp;
 
-import io.corduroy.amqp.message.Sections;
+import io.corduroy.amqp.message.MessageSections;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Nothing;
 import java.nio.ByteBuffer;
@@ -37,7 +37,7 @@ final class CoordinatorLink extends IncomingLink {
     void onMessage(Incoming delivery, ByteBuffer message) throws AmqpException {
         Object request;
         try {
-            request = Sections.requestOf(message).orElse("");
+            request = MessageSections.requestOf(message).orElse("");
         } catch (IllegalArgumentException e) {
             throw new AmqpException(AmqpError.DECODE_ERROR, e.getMessage());
         }
@@ -57,7 +57,7 @@ final class CoordinatorLink extends IncomingLink {
                             done -> settle(delivery, Accepted.getInstance()),
                             error -> reject(
                                     delivery,
-                                    Errors.of(TransactionErrors.TRANSACTION_ROLLBACK, error.getDescription()))));
+                                    AmqpErrors.of(TransactionErrors.TRANSACTION_ROLLBACK, error.getDescription()))));
         } else {
             throw new AmqpException(TransactionErrors.UNKNOWN_ID, "this link has no such transaction");
         }

@@ -1,6 +1,6 @@
 package io.corduroy.amqp;
 
-import io.corduroy.amqp.message.Addresses;
+import io.corduroy.amqp.message.AddressConverter;
 import io.corduroy.gateway.GrowingBuffer;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -76,7 +76,7 @@ abstract class IncomingLink extends AmqpLink {
                 request.getSource() == null ? null : request.getSource().getOutcomes();
         takesRejected = outcomes == null
                 || outcomes.length == 0
-                || Addresses.has(outcomes, Rejected.DESCRIPTOR_SYMBOL.toString());
+                || AddressConverter.has(outcomes, Rejected.DESCRIPTOR_SYMBOL.toString());
     }
 
     /** Ends with {@link #settle}, {@link #reject} or the exception. */
@@ -120,7 +120,7 @@ abstract class IncomingLink extends AmqpLink {
         }
         if (payload.remaining() > maxBytes - bytes.size() || connection.unfinishedBytes > 2L * maxBytes) {
             doom(delivery, "a message was too large");
-            fail(Errors.of(
+            fail(AmqpErrors.of(
                     LinkError.MESSAGE_SIZE_EXCEEDED,
                     "gateway.max-message-size and the heap allow messages of " + maxBytes
                             + " bytes, and twice that in unfinished ones"));

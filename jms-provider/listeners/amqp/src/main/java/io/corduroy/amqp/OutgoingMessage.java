@@ -1,7 +1,7 @@
 package io.corduroy.amqp;
 
 import io.corduroy.gateway.InboundMessage;
-import io.corduroy.gateway.Unsettled;
+import io.corduroy.gateway.UnsettledMessage;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -12,7 +12,7 @@ final class OutgoingMessage {
     /** Room for the frame's header and performative. */
     private static final int OVERHEAD_BYTES = 64;
 
-    final Unsettled held;
+    final UnsettledMessage held;
     final long expirationMs;
     final boolean redelivered;
     final long sizeBytes;
@@ -20,7 +20,7 @@ final class OutgoingMessage {
     private final ArrayDeque<ByteBuffer> parts;
     private long leftBytes;
 
-    OutgoingMessage(List<ByteBuffer> encoded, Unsettled held, InboundMessage message) {
+    OutgoingMessage(List<ByteBuffer> encoded, UnsettledMessage held, InboundMessage message) {
         this.held = held;
         expirationMs = message.expirationMs();
         redelivered = message.delivery().deliveryCount() > 1;
@@ -48,7 +48,7 @@ final class OutgoingMessage {
             count -= part.remaining();
             // A slice would keep the whole message in memory, while only its unwritten frames are counted.
             socket.link.send(
-                    sizeBytes > Frames.MAX_BYTES
+                    sizeBytes > AmqpFrameCodec.MAX_BYTES
                             ? ByteBuffer.allocate(part.remaining())
                                     .put(part.duplicate())
                                     .flip()

@@ -1,12 +1,12 @@
 package io.corduroy.amqp;
 
-import io.corduroy.amqp.message.Addresses;
+import io.corduroy.amqp.message.AddressConverter;
 import io.corduroy.amqp.message.FromAmqp;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Nothing;
+import io.corduroy.gateway.GatewayTransaction;
 import io.corduroy.gateway.OutboundMessage;
 import io.corduroy.gateway.Sender;
-import io.corduroy.gateway.Transaction;
 import io.corduroy.protocol.DestinationName;
 import java.nio.ByteBuffer;
 import org.apache.qpid.protonj2.types.messaging.Accepted;
@@ -38,15 +38,15 @@ final class ProducerLink extends IncomingLink {
             throw new AmqpException(AmqpError.NOT_FOUND, "a sender needs a target; link recovery is not supported");
         }
         response.setMaxMessageSize(maxBytes());
-        DestinationName.Kind kind = Addresses.kindOf(target.getCapabilities());
+        DestinationName.Kind kind = AddressConverter.kindOf(target.getCapabilities());
         if (target.isDynamic()) {
             destination = newTemporary(kind);
-            response.setTarget(target.setAddress(Addresses.text(destination)));
+            response.setTarget(target.setAddress(AddressConverter.text(destination)));
             createTemporary(destination, completion);
         } else if (target.getAddress() == null || target.getAddress().isEmpty()) {
             completion.onDone(Nothing.NOTHING);
         } else {
-            boolean bare = Addresses.isBare(target.getAddress(), target.getCapabilities());
+            boolean bare = AddressConverter.isBare(target.getAddress(), target.getCapabilities());
             withKind(destinationOf(target.getAddress(), kind), bare, completion, name -> {
                 destination = name;
                 connection.calls.resolve(name, completion);
@@ -57,7 +57,7 @@ final class ProducerLink extends IncomingLink {
     /** A presettled reply to a requester that has left is dropped, because an error would end the service's link. */
     @Override
     void onMessage(Incoming delivery, ByteBuffer bytes) throws AmqpException {
-        Transaction transaction = delivery.transactionId == null
+        GatewayTransaction transaction = delivery.transactionId == null
                 ? null
                 : connection.transactions.find(delivery.transactionId).transaction();
         OutboundMessage message;

@@ -2,8 +2,8 @@ package io.corduroy.amqp;
 
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
-import io.corduroy.gateway.Credentials;
-import io.corduroy.gateway.Login;
+import io.corduroy.gateway.GatewayCredentials;
+import io.corduroy.gateway.LoginRequest;
 import io.corduroy.protocol.ErrorCode;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -23,10 +23,10 @@ import org.jspecify.annotations.Nullable;
 /** The mechanisms PLAIN, EXTERNAL and ANONYMOUS (5.3). */
 final class SaslExchange {
     private final AmqpSocket socket;
-    private final Consumer<Credentials> onAccepted;
+    private final Consumer<GatewayCredentials> onAccepted;
     private boolean challenged;
 
-    SaslExchange(AmqpSocket socket, Consumer<Credentials> onAccepted) {
+    SaslExchange(AmqpSocket socket, Consumer<GatewayCredentials> onAccepted) {
         this.socket = socket;
         this.onAccepted = onAccepted;
     }
@@ -79,21 +79,21 @@ final class SaslExchange {
     }
 
     /** A client that needs SASL gets that layer's header instead of its own (2.2). */
-    void skip(Consumer<Credentials> onAllowed) {
+    void skip(Consumer<GatewayCredentials> onAllowed) {
         check("", "", onAllowed, failure -> {
             socket.writeHeader(AmqpSocket.SASL_HEADER);
             socket.refuse(failure.code(), failure.text());
         });
     }
 
-    private void accept(Credentials credentials) {
+    private void accept(GatewayCredentials credentials) {
         socket.write(new SaslOutcome().setCode(SaslCode.OK));
         onAccepted.accept(credentials);
     }
 
     /** The login needs the container ID, which comes later. Wrong credentials log in at once, to be audited even if the client has left. */
-    private void check(String user, String password, Consumer<Credentials> onRight, Consumer<Failure> onWrong) {
-        Credentials credentials = new Credentials(socket.gateway, socket.link, user, password);
+    private void check(String user, String password, Consumer<GatewayCredentials> onRight, Consumer<Failure> onWrong) {
+        GatewayCredentials credentials = new GatewayCredentials(socket.gateway, socket.link, user, password);
         Completion<Boolean> checked = socket.holding(Completion.of(
                 accepted -> {
                     if (accepted) {
@@ -104,7 +104,7 @@ final class SaslExchange {
         credentials.check(accepted -> {
             if (!accepted) {
                 socket.logIn(
-                        new Login(credentials, "", "AMQP"),
+                        new LoginRequest(credentials, "", "AMQP"),
                         Completion.of(connection -> onWrong.accept(Failure.closed()), onWrong));
             }
             checked.onDone(accepted);

@@ -2,8 +2,8 @@ package io.corduroy.amqp;
 
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Nothing;
-import io.corduroy.gateway.Outcome;
-import io.corduroy.gateway.Unsettled;
+import io.corduroy.gateway.DeliveryOutcome;
+import io.corduroy.gateway.UnsettledMessage;
 import java.util.List;
 import java.util.Optional;
 import org.apache.qpid.protonj2.types.Binary;
@@ -21,7 +21,7 @@ final class SentDelivery {
     private static final int MAX_CLOCK_SKEW_MS = 60_000;
 
     final ConsumerLink link;
-    final Unsettled handle;
+    final UnsettledMessage handle;
     final long number;
     boolean settledByClient;
 
@@ -30,7 +30,7 @@ final class SentDelivery {
 
     private final long expirationMs;
     private final boolean redelivered;
-    private Outcome outcome = Outcome.FAILED;
+    private DeliveryOutcome outcome = DeliveryOutcome.FAILED;
 
     SentDelivery(ConsumerLink link, OutgoingMessage message, long number) {
         this.link = link;
@@ -41,28 +41,32 @@ final class SentDelivery {
     }
 
     /** Empty for a state that is not final. */
-    static Optional<Outcome> outcomeOf(@Nullable Object state) {
+    static Optional<DeliveryOutcome> outcomeOf(@Nullable Object state) {
         if (state instanceof Modified modified) {
             return Optional.of(
                     modified.isUndeliverableHere()
-                            ? Outcome.DEAD
-                            : modified.isDeliveryFailed() ? Outcome.FAILED : Outcome.UNSEEN);
+                            ? DeliveryOutcome.DEAD
+                            : modified.isDeliveryFailed() ? DeliveryOutcome.FAILED : DeliveryOutcome.UNSEEN);
         }
         return Optional.ofNullable(
                 state instanceof Accepted
-                        ? Outcome.ACCEPTED
-                        : state instanceof Released ? Outcome.UNSEEN : state instanceof Rejected ? Outcome.DEAD : null);
+                        ? DeliveryOutcome.ACCEPTED
+                        : state instanceof Released
+                                ? DeliveryOutcome.UNSEEN
+                                : state instanceof Rejected ? DeliveryOutcome.DEAD : null);
     }
 
     void onOutcome(@Nullable Object state, @Nullable Binary transactionId) throws AmqpException {
-        outcome = outcomeOf(state).or(link::defaultOutcome).orElse(Outcome.FAILED);
-        if (processed && outcome == Outcome.UNSEEN) {
-            outcome = Outcome.FAILED;
+        outcome = outcomeOf(state).or(link::defaultOutcome).orElse(DeliveryOutcome.FAILED);
+        if (processed && outcome == DeliveryOutcome.UNSEEN) {
+            outcome = DeliveryOutcome.FAILED;
         }
         if (state instanceof Modified && expirationMs > 0 && expirationMs <= link.connection.socket.gateway.nowMs()) {
-            outcome = Outcome.UNSEEN; // JMS clients report an expired message as undeliverable; the broker expires it
+            outcome =
+                    DeliveryOutcome
+                            .UNSEEN; // JMS clients report an expired message as undeliverable; the broker expires it
         }
-        link.receiver().countHandled(outcome == Outcome.UNSEEN ? 0 : 1);
+        link.receiver().countHandled(outcome == DeliveryOutcome.UNSEEN ? 0 : 1);
         if (transactionId == null && state instanceof Modified && hasExpiredOnlyInClient()) {
             link.forget(this);
             link.receiver().expire(handle);
@@ -71,9 +75,9 @@ final class SentDelivery {
             apply();
             return;
         }
-        Transactions.Work work = link.connection.transactions.find(transactionId);
+        AmqpTransactions.Work work = link.connection.transactions.find(transactionId);
         work.retired().add(this);
-        if (outcome == Outcome.ACCEPTED) {
+        if (outcome == DeliveryOutcome.ACCEPTED) {
             processed = true;
             work.transaction().accept(handle);
         }
@@ -81,7 +85,7 @@ final class SentDelivery {
 
     /** Qpid JMS gives the same outcome when its redelivery policy is used up, which cannot happen at a first delivery. */
     private boolean hasExpiredOnlyInClient() {
-        return outcome == Outcome.DEAD
+        return outcome == DeliveryOutcome.DEAD
                 && link.connection.isQpidJms
                 && settledByClient
                 && !redelivered
@@ -105,11 +109,11 @@ final class SentDelivery {
                                 .setSettled(true)
                                 .setState(state())),
                         link::fail);
-        if (outcome == Outcome.ACCEPTED || outcome == Outcome.DEAD) {
+        if (outcome == DeliveryOutcome.ACCEPTED || outcome == DeliveryOutcome.DEAD) {
             link.receiver().settle(List.of(handle), outcome, done);
         } else {
-            boolean declines = outcome == Outcome.UNSEEN && !link.returnsPrefetch;
-            link.receiver().release(List.of(handle), declines ? Outcome.DECLINED : outcome, done);
+            boolean declines = outcome == DeliveryOutcome.UNSEEN && !link.returnsPrefetch;
+            link.receiver().release(List.of(handle), declines ? DeliveryOutcome.DECLINED : outcome, done);
         }
     }
 

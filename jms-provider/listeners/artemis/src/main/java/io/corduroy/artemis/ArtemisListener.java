@@ -20,7 +20,7 @@ public final class ArtemisListener implements ListenerService {
     @Override
     public PortProtocol<?> open(ListenerContext context) throws IOException {
         Gateway gateway = Gateway.of(context, protocol());
-        Members members = new Members(
+        TopologyAnnouncer members = new TopologyAnnouncer(
                 context.topology().node(),
                 context.topology()::clusterId,
                 context.advertised(),

@@ -1,12 +1,12 @@
 package io.corduroy.artemis;
 
-import io.corduroy.artemis.wire.Request;
+import io.corduroy.artemis.wire.CoreRequest;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
 import io.corduroy.client.engine.Nothing;
-import io.corduroy.gateway.Credentials;
 import io.corduroy.gateway.GatewayConnection;
-import io.corduroy.gateway.Login;
+import io.corduroy.gateway.GatewayCredentials;
+import io.corduroy.gateway.LoginRequest;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.message.TextEncoding;
@@ -27,7 +27,7 @@ final class ClientIds implements GatewayConnection.Listener {
     private final CoreSocket socket;
     private final String user;
     private final String password;
-    private final Credentials credentials;
+    private final GatewayCredentials credentials;
     private @Nullable GatewayConnection connection;
     private @Nullable GatewayConnection holder;
     private String held = "";
@@ -38,7 +38,7 @@ final class ClientIds implements GatewayConnection.Listener {
     /** Whether the client had another socket before. */
     final boolean reconnects;
 
-    ClientIds(CoreSocket socket, Request.CreateSession first, boolean reconnects) {
+    ClientIds(CoreSocket socket, CoreRequest.CreateSession first, boolean reconnects) {
         this.socket = socket;
         this.reconnects = reconnects;
         user = first.user();
@@ -46,11 +46,11 @@ final class ClientIds implements GatewayConnection.Listener {
         credentials = newCredentials();
     }
 
-    private Credentials newCredentials() {
-        return new Credentials(socket.gateway, socket.link, user, password);
+    private GatewayCredentials newCredentials() {
+        return new GatewayCredentials(socket.gateway, socket.link, user, password);
     }
 
-    boolean isOfSameUser(Request.CreateSession later) {
+    boolean isOfSameUser(CoreRequest.CreateSession later) {
         return isOf(later.user(), later.password());
     }
 
@@ -90,8 +90,8 @@ final class ClientIds implements GatewayConnection.Listener {
         }));
     }
 
-    private Login loginOf(Credentials of, String clientId) {
-        return new Login(of, clientId, "Artemis Core", "", reconnects);
+    private LoginRequest loginOf(GatewayCredentials of, String clientId) {
+        return new LoginRequest(of, clientId, "Artemis Core", "", reconnects);
     }
 
     /**

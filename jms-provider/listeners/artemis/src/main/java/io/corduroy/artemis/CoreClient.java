@@ -1,6 +1,6 @@
 package io.corduroy.artemis;
 
-import io.corduroy.artemis.wire.Request;
+import io.corduroy.artemis.wire.CoreRequest;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Nothing;
 import io.corduroy.gateway.Gateway;
@@ -21,10 +21,10 @@ final class CoreClient {
 
     final CoreSocket socket;
     final ClientIds clientIds;
-    final Addresses addresses;
-    final Temporaries temporaries;
-    final Spool spool = new Spool();
-    final Uploads uploads;
+    final AddressResolver addresses;
+    final TemporaryQueueTable temporaries;
+    final LargeBodySpool spool = new LargeBodySpool();
+    final LargeMessageUploads uploads;
     final OpenWork openWork = new OpenWork(this);
     private final Map<Long, CoreSession> sessions = new HashMap<>();
     private final Map<Long, Integer> handlesByChannel = new HashMap<>();
@@ -37,9 +37,9 @@ final class CoreClient {
     CoreClient(CoreSocket socket, ClientIds clientIds) {
         this.socket = socket;
         this.clientIds = clientIds;
-        addresses = new Addresses(this);
-        temporaries = new Temporaries(this);
-        uploads = new Uploads(socket, spool);
+        addresses = new AddressResolver(this);
+        temporaries = new TemporaryQueueTable(this);
+        uploads = new LargeMessageUploads(socket, spool);
         lastNumber = socket.gateway.nowMs() * NUMBERS_PER_MS;
     }
 
@@ -62,7 +62,7 @@ final class CoreClient {
         return sessions.containsKey(channel);
     }
 
-    void openSession(Request.CreateSession request) {
+    void openSession(CoreRequest.CreateSession request) {
         sessions.put(request.channel(), new CoreSession(this, request.withoutCredentials()));
         chargeSession(request.channel(), request.defaultAddress().length());
     }
@@ -89,14 +89,15 @@ final class CoreClient {
     }
 
     /** A client's threads may still send credit for a session that it has closed. */
-    void execute(Request.Packet packet, int sizeBytes) throws MalformedFrameException {
+    void execute(CoreRequest.Packet packet, int sizeBytes) throws MalformedFrameException {
         CoreSession session = sessions.get(packet.channel());
         if (session != null) {
             session.execute(packet.request(), sizeBytes);
-            if (packet.request() instanceof Request.CreateQueue || packet.request() instanceof Request.CreateAddress) {
+            if (packet.request() instanceof CoreRequest.CreateQueue
+                    || packet.request() instanceof CoreRequest.CreateAddress) {
                 chargeSession(packet.channel(), sizeBytes);
             }
-        } else if (packet.request() instanceof Request.Send || packet.request() instanceof Request.SendLarge) {
+        } else if (packet.request() instanceof CoreRequest.Send || packet.request() instanceof CoreRequest.SendLarge) {
             throw new MalformedFrameException(
                     "a message was sent on the channel " + packet.channel() + ", which is not open");
         }

@@ -1,19 +1,19 @@
 package io.corduroy.artemis;
 
+import io.corduroy.artemis.message.CoreMessageConverter;
 import io.corduroy.artemis.message.Form;
-import io.corduroy.artemis.message.Messages;
-import io.corduroy.artemis.wire.Request;
-import io.corduroy.artemis.wire.Response;
-import io.corduroy.artemis.wire.WireMessage;
+import io.corduroy.artemis.wire.CoreRequest;
+import io.corduroy.artemis.wire.CoreResponse;
+import io.corduroy.artemis.wire.CoreWireMessage;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
 import io.corduroy.client.engine.Nothing;
+import io.corduroy.gateway.DeliveryOutcome;
 import io.corduroy.gateway.InboundMessage;
-import io.corduroy.gateway.Outcome;
+import io.corduroy.gateway.OutcomeJoiner;
 import io.corduroy.gateway.Receiver;
-import io.corduroy.gateway.Redelivery;
-import io.corduroy.gateway.Tally;
-import io.corduroy.gateway.Unsettled;
+import io.corduroy.gateway.RollbackRedelivery;
+import io.corduroy.gateway.UnsettledMessage;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.server.partition.LoopTasks;
 import jakarta.jms.JMSException;
@@ -50,7 +50,7 @@ final class CoreConsumer implements Receiver.Listener {
     private final boolean browses;
 
     /** The unacknowledged messages by their numbers, which rise. */
-    private final TreeMap<Long, Unsettled> held = new TreeMap<>();
+    private final TreeMap<Long, UnsettledMessage> held = new TreeMap<>();
 
     private @Nullable Receiver receiver;
     private @Nullable Transfer transfer;
@@ -74,7 +74,7 @@ final class CoreConsumer implements Receiver.Listener {
 
     private long lastNumber;
 
-    CoreConsumer(CoreSession session, Request.CreateConsumer request) {
+    CoreConsumer(CoreSession session, CoreRequest.CreateConsumer request) {
         this.session = session;
         socket = session.client.socket;
         id = request.consumer();
@@ -105,8 +105,8 @@ final class CoreConsumer implements Receiver.Listener {
     }
 
     @Override
-    public Redelivery redelivery() {
-        return Redelivery.BY_BROKER;
+    public RollbackRedelivery redelivery() {
+        return RollbackRedelivery.BY_BROKER;
     }
 
     @Override
@@ -160,18 +160,18 @@ final class CoreConsumer implements Receiver.Listener {
 
     /** The marker is free of charge. */
     private void endForced() {
-        forced.ifPresent(
-                sequence -> session.replies.write(new Response.Deliver(id, 0, Messages.marker(queue, sequence))));
+        forced.ifPresent(sequence ->
+                session.replies.write(new CoreResponse.Deliver(id, 0, CoreMessageConverter.marker(queue, sequence))));
         forced = OptionalLong.empty();
     }
 
     // Deliveries
 
     @Override
-    public void onMessage(InboundMessage inbound, Unsettled handle) throws JMSException {
-        Messages.Outgoing outgoing = Messages.toWire(
+    public void onMessage(InboundMessage inbound, UnsettledMessage handle) throws JMSException {
+        CoreMessageConverter.Outgoing outgoing = CoreMessageConverter.toWire(
                 inbound, session.client.nextNumber(), socket.gateway.maxMessageBytes(), session.client.isJms);
-        WireMessage message = outgoing.message();
+        CoreWireMessage message = outgoing.message();
         int deliveryCount = browses ? 0 : inbound.delivery().deliveryCount();
         int chunkBytes = Math.max(MIN_CHUNK_BYTES, Math.min(MAX_CHUNK_BYTES, session.mode.minLargeBytes()));
         grantedCount--;
@@ -185,12 +185,13 @@ final class CoreConsumer implements Receiver.Listener {
         promptIfNeeded(inbound.head().groupSeq().orElse(0) < 0);
         latestBytes = 0;
         if (outgoing.form() != Form.CHUNKS || message.body().remaining() <= chunkBytes) {
-            write(new Response.Deliver(id, deliveryCount, message));
+            write(new CoreResponse.Deliver(id, deliveryCount, message));
             onSent(message.number(), handle);
             onWhole(message.expirationMs());
         } else {
-            message.properties().put(Messages.LARGE_SIZE, (long) message.body().remaining());
-            write(new Response.DeliverLarge(id, deliveryCount, message));
+            message.properties()
+                    .put(CoreMessageConverter.LARGE_SIZE, (long) message.body().remaining());
+            write(new CoreResponse.DeliverLarge(id, deliveryCount, message));
             transfer = new Transfer(message, handle, chunkBytes);
             transfer.proceed();
         }
@@ -202,19 +203,19 @@ final class CoreConsumer implements Receiver.Listener {
      * ended group from its next consumer.
      */
     private void promptIfNeeded(boolean endsGroup) {
-        if (mayBePrompted && (endsGroup || held.size() > socket.gateway.deliveryShare() / 2)) {
+        if (mayBePrompted && (endsGroup || held.size() > socket.gateway.deliveryAllowance() / 2)) {
             setMayBePrompted(false);
-            write(new Response.Deliver(id, 0, Messages.prompt(queue)));
+            write(new CoreResponse.Deliver(id, 0, CoreMessageConverter.prompt(queue)));
         }
     }
 
-    private void write(Response packet) {
+    private void write(CoreResponse packet) {
         int bytes = session.replies.write(packet);
         creditBytes -= bytes;
         latestBytes += bytes;
     }
 
-    private void onSent(long number, Unsettled handle) {
+    private void onSent(long number, UnsettledMessage handle) {
         boolean consumes = session.mode.preAcknowledges() && !browses;
         handle.onSent(consumes);
         if (consumes) {
@@ -236,13 +237,13 @@ final class CoreConsumer implements Receiver.Listener {
     private final class Transfer {
         private final long number;
         private final long expirationMs;
-        private final Unsettled handle;
+        private final UnsettledMessage handle;
         private final int chunkBytes;
         private final WaitingBody rest;
         private boolean awaitsCredit;
         private boolean hasWaited;
 
-        Transfer(WireMessage message, Unsettled handle, int chunkBytes) {
+        Transfer(CoreWireMessage message, UnsettledMessage handle, int chunkBytes) {
             number = message.number();
             expirationMs = message.expirationMs();
             this.handle = handle;
@@ -258,7 +259,7 @@ final class CoreConsumer implements Receiver.Listener {
             try {
                 for (boolean room = true; room && rest.hasRemaining() && hasCredit(); room = socket.link.isWritable()) {
                     ByteBuffer chunk = rest.take(chunkBytes);
-                    write(new Response.DeliverChunk(id, chunk, !rest.hasRemaining()));
+                    write(new CoreResponse.DeliverChunk(id, chunk, !rest.hasRemaining()));
                 }
             } catch (IOException e) {
                 socket.onFailed(Failure.refused(
@@ -310,12 +311,12 @@ final class CoreConsumer implements Receiver.Listener {
     // Settlement
 
     /** Removes what an acknowledgment covers; nothing if it names no unacknowledged message. */
-    List<Unsettled> take(long number, boolean individual) {
+    List<UnsettledMessage> take(long number, boolean individual) {
         if (!held.containsKey(number)) {
             return List.of();
         }
-        Map<Long, Unsettled> covered = held.subMap(individual ? number : Long.MIN_VALUE, true, number, true);
-        List<Unsettled> messages = List.copyOf(covered.values());
+        Map<Long, UnsettledMessage> covered = held.subMap(individual ? number : Long.MIN_VALUE, true, number, true);
+        List<UnsettledMessage> messages = List.copyOf(covered.values());
         covered.clear();
         return messages;
     }
@@ -329,14 +330,14 @@ final class CoreConsumer implements Receiver.Listener {
         take(number, true).forEach(receiver()::expire);
     }
 
-    void returnHeld(boolean firstHasFailed, Tally returned) {
+    void returnHeld(boolean firstHasFailed, OutcomeJoiner returned) {
         stopTransfer();
         firstNumber = Long.MAX_VALUE;
         if (firstHasFailed && !held.isEmpty()) {
-            receiver().release(take(held.firstKey(), true), Outcome.FAILED, returned.part());
+            receiver().release(take(held.firstKey(), true), DeliveryOutcome.FAILED, returned.part());
         }
         if (!held.isEmpty()) {
-            receiver().release(take(held.lastKey(), false), Outcome.UNSEEN, returned.part());
+            receiver().release(take(held.lastKey(), false), DeliveryOutcome.UNSEEN, returned.part());
         }
         grantCredit();
     }
@@ -345,7 +346,7 @@ final class CoreConsumer implements Receiver.Listener {
     void close(Completion<Nothing> completion) {
         stopTransfer();
         forced = OptionalLong.empty();
-        receiver().close(List.of(), Outcome.UNSEEN, completion);
+        receiver().close(List.of(), DeliveryOutcome.UNSEEN, completion);
     }
 
     @Override
@@ -361,10 +362,10 @@ final class CoreConsumer implements Receiver.Listener {
         firstNumber = Long.MAX_VALUE;
         if (failure.code() == ErrorCode.DESTINATION_UNKNOWN || failure.code() == ErrorCode.SUBSCRIPTION_UNKNOWN) {
             socket.warn("a consumer was closed", failure.text());
-            session.replies.write(new Response.ConsumerEnded(id));
+            session.replies.write(new CoreResponse.ConsumerEnded(id));
         } else {
             if (browses) { // a client that reconnects would start the browser again, and again
-                session.replies.write(new Response.ConsumerEnded(id));
+                session.replies.write(new CoreResponse.ConsumerEnded(id));
             }
             socket.onFailed(failure);
         }

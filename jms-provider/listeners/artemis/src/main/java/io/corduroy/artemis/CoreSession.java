@@ -1,10 +1,10 @@
 package io.corduroy.artemis;
 
-import io.corduroy.artemis.wire.Request;
+import io.corduroy.artemis.wire.CoreRequest;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
 import io.corduroy.client.engine.Nothing;
-import io.corduroy.gateway.Tally;
+import io.corduroy.gateway.OutcomeJoiner;
 import io.corduroy.transport.codec.MalformedFrameException;
 
 /** Executes the packets of one channel. */
@@ -12,12 +12,12 @@ final class CoreSession {
     private static final String CLIENT_ID = "jms-client-id";
 
     final CoreClient client;
-    final Request.CreateSession mode;
-    final Replies replies;
-    final Transactions transactions;
-    final Consumers consumers;
-    final Queues queues;
-    private final Producer producer;
+    final CoreRequest.CreateSession mode;
+    final CoreReplyWriter replies;
+    final CoreTransactions transactions;
+    final CoreConsumerTable consumers;
+    final QueueRequestHandler queues;
+    private final CoreProducer producer;
 
     /** Whether it belongs to a message-driven bean. */
     boolean isOfAdapter;
@@ -25,14 +25,14 @@ final class CoreSession {
     /** Whether its packets may be those with which the client restores it after a reconnect. */
     private boolean restoring;
 
-    CoreSession(CoreClient client, Request.CreateSession mode) {
+    CoreSession(CoreClient client, CoreRequest.CreateSession mode) {
         this.client = client;
         this.mode = mode;
-        replies = new Replies(client.socket, mode.channel(), mode.confirmationWindowBytes());
-        transactions = new Transactions(this);
-        consumers = new Consumers(this);
-        queues = new Queues(this);
-        producer = new Producer(this);
+        replies = new CoreReplyWriter(client.socket, mode.channel(), mode.confirmationWindowBytes());
+        transactions = new CoreTransactions(this);
+        consumers = new CoreConsumerTable(this);
+        queues = new QueueRequestHandler(this);
+        producer = new CoreProducer(this);
         restoring = client.clientIds.reconnects;
     }
 
@@ -41,28 +41,28 @@ final class CoreSession {
         return client.isJms && !isOfAdapter;
     }
 
-    void execute(Request request, int sizeBytes) throws MalformedFrameException {
-        if (request instanceof Request.Send send) {
+    void execute(CoreRequest request, int sizeBytes) throws MalformedFrameException {
+        if (request instanceof CoreRequest.Send send) {
             producer.send(send.message(), send.awaited(), send.correlation());
-        } else if (request instanceof Request.Acknowledge acknowledge) {
+        } else if (request instanceof CoreRequest.Acknowledge acknowledge) {
             consumers.acknowledge(acknowledge);
-        } else if (request instanceof Request.ConsumerCredit credit) {
+        } else if (request instanceof CoreRequest.ConsumerCredit credit) {
             consumers.find(credit.consumer()).ifPresent(consumer -> consumer.onCredit(credit.bytes()));
-        } else if (request instanceof Request.ProducerCredit credit) {
+        } else if (request instanceof CoreRequest.ProducerCredit credit) {
             producer.requestCredit(credit);
-        } else if (request instanceof Request.Commit commit) {
+        } else if (request instanceof CoreRequest.Commit commit) {
             transactions.commit(commit);
-        } else if (request instanceof Request.ForceDelivery force) {
+        } else if (request instanceof CoreRequest.ForceDelivery force) {
             replies.reserve()
                     .end(() ->
                             consumers.find(force.consumer()).ifPresent(consumer -> consumer.force(force.sequence())));
-        } else if (request instanceof Request.SendLarge large) {
+        } else if (request instanceof CoreRequest.SendLarge large) {
             producer.beginLarge(large.message());
-        } else if (request instanceof Request.SendChunk chunk) {
+        } else if (request instanceof CoreRequest.SendChunk chunk) {
             producer.continueLarge(chunk);
-        } else if (request instanceof Request.Oversized oversized) {
+        } else if (request instanceof CoreRequest.Oversized oversized) {
             producer.refuse(oversized);
-        } else if (request instanceof Request.Xa call) {
+        } else if (request instanceof CoreRequest.Xa call) {
             transactions.execute(call);
         } else {
             manage(request);
@@ -72,33 +72,33 @@ final class CoreSession {
         }
     }
 
-    private void manage(Request request) {
-        if (request instanceof Request.QueryAddress query) {
+    private void manage(CoreRequest request) {
+        if (request instanceof CoreRequest.QueryAddress query) {
             queues.describeAddress(query.address(), replies.response());
-        } else if (request instanceof Request.QueryQueue query) {
+        } else if (request instanceof CoreRequest.QueryQueue query) {
             queues.describe(query.queue(), replies.response());
-        } else if (request instanceof Request.CreateAddress create) {
+        } else if (request instanceof CoreRequest.CreateAddress create) {
             queues.createAddress(create, outcomeOf(create.awaited()));
-        } else if (request instanceof Request.CreateQueue create) {
+        } else if (request instanceof CoreRequest.CreateQueue create) {
             queues.create(create, outcomeOf(create.awaited()));
-        } else if (request instanceof Request.DeleteQueue delete) {
+        } else if (request instanceof CoreRequest.DeleteQueue delete) {
             queues.delete(delete.queue(), replies.done());
-        } else if (request instanceof Request.CreateConsumer create) {
+        } else if (request instanceof CoreRequest.CreateConsumer create) {
             consumers.open(create);
-        } else if (request instanceof Request.CloseConsumer close) {
+        } else if (request instanceof CoreRequest.CloseConsumer close) {
             consumers.close(close.consumer(), replies.done());
-        } else if (request instanceof Request.Expired expired) {
+        } else if (request instanceof CoreRequest.Expired expired) {
             consumers.find(expired.consumer()).ifPresent(consumer -> consumer.expire(expired.number()));
-        } else if (request instanceof Request.Rollback rollback) {
+        } else if (request instanceof CoreRequest.Rollback rollback) {
             transactions.rollback(rollback.firstWasSeen(), replies.done());
-        } else if (request instanceof Request.Metadata metadata) {
+        } else if (request instanceof CoreRequest.Metadata metadata) {
             describe(metadata);
-        } else if (request == Request.Signal.START) {
+        } else if (request == CoreRequest.Signal.START) {
             consumers.setStarted(true);
-        } else if (request == Request.Signal.STOP) {
+        } else if (request == CoreRequest.Signal.STOP) {
             consumers.setStarted(false);
             replies.done().onDone(Nothing.NOTHING);
-        } else if (request == Request.Signal.CLOSE) {
+        } else if (request == CoreRequest.Signal.CLOSE) {
             close();
         }
     }
@@ -117,27 +117,27 @@ final class CoreSession {
      * A client does not keep what it restores, and some of those packets look like later ones. Confirming too few only leaves
      * them in its memory, whereas confirming too many would report a send before it is stored.
      */
-    private boolean isKept(Request request) {
-        if (request == Request.Signal.CONFIRMED
-                || (request instanceof Request.Metadata metadata && !metadata.awaited())) {
+    private boolean isKept(CoreRequest request) {
+        if (request == CoreRequest.Signal.CONFIRMED
+                || (request instanceof CoreRequest.Metadata metadata && !metadata.awaited())) {
             return false;
         }
-        restoring &= request == Request.Signal.START
-                || request instanceof Request.ConsumerCredit
-                || request instanceof Request.ForceDelivery
-                || (request instanceof Request.CreateQueue queue && !queue.awaited())
-                || (request instanceof Request.CreateConsumer consumer && !consumer.awaited())
-                || (request instanceof Request.Xa call && call.step() == Request.Xa.Step.INTERRUPTED);
+        restoring &= request == CoreRequest.Signal.START
+                || request instanceof CoreRequest.ConsumerCredit
+                || request instanceof CoreRequest.ForceDelivery
+                || (request instanceof CoreRequest.CreateQueue queue && !queue.awaited())
+                || (request instanceof CoreRequest.CreateConsumer consumer && !consumer.awaited())
+                || (request instanceof CoreRequest.Xa call && call.step() == CoreRequest.Xa.Step.INTERRUPTED);
         return !restoring;
     }
 
-    private void describe(Request.Metadata metadata) {
+    private void describe(CoreRequest.Metadata metadata) {
         Completion<Nothing> outcome = outcomeOf(metadata.awaited());
         if (metadata.unique() && metadata.key().equals(CLIENT_ID)) {
             client.claimClientId(metadata.value(), outcome);
             return;
         } else if (metadata.unique()) {
-            outcome.onFailed(Errors.unsupported("unique metadata", "only " + CLIENT_ID + " can be unique"));
+            outcome.onFailed(CoreErrors.unsupported("unique metadata", "only " + CLIENT_ID + " can be unique"));
             return;
         }
         switch (metadata.key()) {
@@ -159,7 +159,7 @@ final class CoreSession {
 
     private void close() {
         Completion<Nothing> closed = replies.done();
-        Tally all = new Tally();
+        OutcomeJoiner all = new OutcomeJoiner();
         transactions.end(all);
         consumers.closeAll(all);
         producer.close();

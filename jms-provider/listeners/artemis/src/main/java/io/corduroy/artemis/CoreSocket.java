@@ -1,9 +1,9 @@
 package io.corduroy.artemis;
 
+import io.corduroy.artemis.wire.CoreRequest;
+import io.corduroy.artemis.wire.CoreRequestReader;
+import io.corduroy.artemis.wire.CoreResponse;
 import io.corduroy.artemis.wire.PacketSplitter;
-import io.corduroy.artemis.wire.Request;
-import io.corduroy.artemis.wire.RequestReader;
-import io.corduroy.artemis.wire.Response;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
 import io.corduroy.gateway.Gateway;
@@ -43,10 +43,10 @@ final class CoreSocket extends StreamSocket {
     private static final FrameTrace<Object> TRACE = new FrameTrace<>("artemis", TEXT::of);
 
     final TemporaryOwners temporaryOwners;
-    private final Members members;
+    private final TopologyAnnouncer members;
     private PacketSplitter splitter = new PacketSplitter();
     private @Nullable CoreClient client;
-    private Members.@Nullable View announced;
+    private TopologyAnnouncer.@Nullable View announced;
     private long channelOfRequest = LOGINS;
     private int timeToLiveMs = DEFAULT_TIME_TO_LIVE_MS;
     private int slot = -1;
@@ -55,9 +55,9 @@ final class CoreSocket extends StreamSocket {
     private boolean failed;
 
     /** The lower of the client's and the server's. */
-    int version = Response.VERSION;
+    int version = CoreResponse.VERSION;
 
-    CoreSocket(Gateway gateway, Link<ByteBuffer> link, Members members, TemporaryOwners temporaryOwners) {
+    CoreSocket(Gateway gateway, Link<ByteBuffer> link, TopologyAnnouncer members, TemporaryOwners temporaryOwners) {
         super(gateway, link);
         this.members = members;
         this.temporaryOwners = temporaryOwners;
@@ -70,8 +70,9 @@ final class CoreSocket extends StreamSocket {
             if (bytes != null) {
                 channelOfRequest = bytes.getLong(1);
                 int oversize = splitter.oversizedBytes();
-                Request.Packet packet =
-                        oversize == 0 ? RequestReader.read(bytes) : RequestReader.readOversized(bytes, oversize);
+                CoreRequest.Packet packet = oversize == 0
+                        ? CoreRequestReader.read(bytes)
+                        : CoreRequestReader.readOversized(bytes, oversize);
                 TRACE.onReceived(link, packet);
                 execute(packet, Math.max(oversize, bytes.remaining()));
             }
@@ -81,19 +82,19 @@ final class CoreSocket extends StreamSocket {
         channelOfRequest = LOGINS;
     }
 
-    private void execute(Request.Packet packet, int sizeBytes) throws MalformedFrameException {
-        Request request = packet.request();
-        if (request instanceof Request.Ping ping) {
+    private void execute(CoreRequest.Packet packet, int sizeBytes) throws MalformedFrameException {
+        CoreRequest request = packet.request();
+        if (request instanceof CoreRequest.Ping ping) {
             onPing(ping);
-        } else if (request instanceof Request.SubscribeTopology subscription) {
+        } else if (request instanceof CoreRequest.SubscribeTopology subscription) {
             subscribe(subscription);
-        } else if (request instanceof Request.CheckFailover check) {
+        } else if (request instanceof CoreRequest.CheckFailover check) {
             reconnects |= !check.node().isEmpty();
-            write(LOGINS, new Response.FailoverAllowed());
-        } else if (request instanceof Request.Reattach) {
+            write(LOGINS, new CoreResponse.FailoverAllowed());
+        } else if (request instanceof CoreRequest.Reattach) {
             reconnects = true;
-            write(LOGINS, new Response.NotReattached());
-        } else if (request instanceof Request.CreateSession session) {
+            write(LOGINS, new CoreResponse.NotReattached());
+        } else if (request instanceof CoreRequest.CreateSession session) {
             createSession(session);
         } else if (client == null) {
             throw new MalformedFrameException("a session's packet came before the login");
@@ -102,13 +103,13 @@ final class CoreSocket extends StreamSocket {
         }
     }
 
-    private void onPing(Request.Ping ping) {
+    private void onPing(CoreRequest.Ping ping) {
         long wantedMs = ping.timeToLiveMs();
         timeToLiveMs = wantedMs < 0
                 ? 0
                 : (int) Math.min(Integer.MAX_VALUE - LATE_PING_MS, Math.max(MIN_TIME_TO_LIVE_MS, wantedMs));
         watchSilence();
-        write(PINGS, new Response.Ping(wantedMs));
+        write(PINGS, new CoreResponse.Ping(wantedMs));
         if (client != null) {
             announceChanges();
             client.clientIds.claimIfFree();
@@ -125,18 +126,18 @@ final class CoreSocket extends StreamSocket {
 
     @Override
     public void onIdle(Link<ByteBuffer> idle) {
-        write(PINGS, new Response.Ping(timeToLiveMs));
+        write(PINGS, new CoreResponse.Ping(timeToLiveMs));
         if (client != null) {
             announceChanges();
         }
     }
 
     /** A session factory of the Core API logs in only with its first session. */
-    private void subscribe(Request.SubscribeTopology subscription) throws MalformedFrameException {
+    private void subscribe(CoreRequest.SubscribeTopology subscription) throws MalformedFrameException {
         if (subscription.ofBroker()) {
             throw new MalformedFrameException("an Artemis broker cannot form a cluster with Corduroy");
         }
-        version = Math.min(Response.VERSION, subscription.version());
+        version = Math.min(CoreResponse.VERSION, subscription.version());
         if (!subscribed && client == null) {
             awaitLogin();
             watchSilence();
@@ -145,11 +146,14 @@ final class CoreSocket extends StreamSocket {
         write(PINGS, members.self(version));
     }
 
-    private void createSession(Request.CreateSession request) throws MalformedFrameException {
+    private void createSession(CoreRequest.CreateSession request) throws MalformedFrameException {
         version = Math.min(version, request.version());
-        if (request.version() < Response.OLDEST_VERSION) {
-            warn("a Core client was refused", Response.TOO_OLD);
-            write(LOGINS, new Response.Refused(Errors.INCOMPATIBLE_VERSION, Response.TOO_OLD, Request.UNCORRELATED));
+        if (request.version() < CoreResponse.OLDEST_VERSION) {
+            warn("a Core client was refused", CoreResponse.TOO_OLD);
+            write(
+                    LOGINS,
+                    new CoreResponse.Refused(
+                            CoreErrors.INCOMPATIBLE_VERSION, CoreResponse.TOO_OLD, CoreRequest.UNCORRELATED));
         } else if (request.channel() <= LOGINS || (client != null && client.hasSession(request.channel()))) {
             throw new MalformedFrameException("the channel " + request.channel() + " is in use");
         } else if (client == null) {
@@ -160,11 +164,11 @@ final class CoreSocket extends StreamSocket {
             Failure other = Failure.refused(
                     ErrorCode.AUTHENTICATION_FAILED,
                     "all sessions of a connection must have the same user and password");
-            write(LOGINS, Errors.refusal(other, Request.UNCORRELATED));
+            write(LOGINS, CoreErrors.refusal(other, CoreRequest.UNCORRELATED));
         }
     }
 
-    private void logInWith(Request.CreateSession request) {
+    private void logInWith(CoreRequest.CreateSession request) {
         ClientIds clientIds = new ClientIds(this, request, reconnects);
         clientIds.logIn(Completion.of(
                 done -> {
@@ -176,18 +180,18 @@ final class CoreSocket extends StreamSocket {
                 this::onFailed));
     }
 
-    private void openSession(CoreClient owner, Request.CreateSession request) {
+    private void openSession(CoreClient owner, CoreRequest.CreateSession request) {
         announceChanges();
         if (request.xa() && slot < 0) {
             slot = members.takeSlot();
             announceSlot();
         }
         owner.openSession(request);
-        write(LOGINS, new Response.SessionCreated());
+        write(LOGINS, new CoreResponse.SessionCreated());
     }
 
     private void announceChanges() {
-        Members.View view = members.view();
+        TopologyAnnouncer.View view = members.view();
         if (subscribed && !view.equals(announced)) {
             announced = view;
             members.entriesOf(view, version).forEach(entry -> write(PINGS, entry));
@@ -208,8 +212,8 @@ final class CoreSocket extends StreamSocket {
     }
 
     /** Returns the packet's size. */
-    int write(long channel, Response response) {
-        Response.Packet packet = new Response.Packet(channel, response);
+    int write(long channel, CoreResponse response) {
+        CoreResponse.Packet packet = new CoreResponse.Packet(channel, response);
         TRACE.onSending(link, packet);
         ByteBuffer bytes = packet.encode();
         int size = bytes.remaining();
@@ -246,10 +250,10 @@ final class CoreSocket extends StreamSocket {
             return;
         }
         failed = true;
-        if (failure.code().passes() || Errors.isOfConnection(failure)) {
-            write(PINGS, new Response.Disconnect());
+        if (failure.code().passes() || CoreErrors.isOfConnection(failure)) {
+            write(PINGS, new CoreResponse.Disconnect());
         } else {
-            write(channelOfRequest, Errors.refusal(failure, Request.UNCORRELATED));
+            write(channelOfRequest, CoreErrors.refusal(failure, CoreRequest.UNCORRELATED));
         }
         end(Completion.ignored());
         LoopTasks.schedule(link.loop(), ERROR_LINGER_MS, () -> refuse(failure.code(), failure.text()));

@@ -4,18 +4,18 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
+import io.corduroy.artemis.message.CoreMessageConverter;
 import io.corduroy.artemis.message.CoreNames;
-import io.corduroy.artemis.message.Messages;
-import io.corduroy.artemis.wire.Request;
-import io.corduroy.artemis.wire.Routing;
-import io.corduroy.artemis.wire.WireInput;
-import io.corduroy.artemis.wire.WireMessage;
+import io.corduroy.artemis.wire.CoreInput;
+import io.corduroy.artemis.wire.CoreRequest;
+import io.corduroy.artemis.wire.CoreWireMessage;
+import io.corduroy.artemis.wire.RoutingKind;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
 import io.corduroy.client.engine.Nothing;
 import io.corduroy.gateway.OutboundMessage;
-import io.corduroy.protocol.DestinationName.Kind;
 import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.DestinationName.Kind;
 import io.corduroy.transport.codec.MalformedFrameException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -39,8 +39,8 @@ record Management(CoreSession session, Consumer<OutboundMessage> replier) {
     private static final int MAX_REQUEST_BYTES = 64 << 10;
 
     /** Completes when the reply is sent. */
-    void execute(WireMessage request, Completion<Nothing> completion) {
-        if (!(request.properties().get(Messages.REPLY_TO) instanceof String replyTo)) {
+    void execute(CoreWireMessage request, Completion<Nothing> completion) {
+        if (!(request.properties().get(CoreMessageConverter.REPLY_TO) instanceof String replyTo)) {
             operate(request, completion);
             return;
         }
@@ -51,7 +51,7 @@ record Management(CoreSession session, Consumer<OutboundMessage> replier) {
                         done -> replier.accept(reply(request, to, true, "[]")),
                         failure -> replier.accept(reply(request, to, false, arrayOf(failure.text()))))));
         if (stated.name().equals(replyTo)) { // the Core API gives a bare address
-            session.client.addresses.resolveForSend(replyTo, Routing.UNSTATED, found);
+            session.client.addresses.resolveForSend(replyTo, RoutingKind.UNSTATED, found);
         } else {
             found.onDone(stated);
         }
@@ -61,11 +61,11 @@ record Management(CoreSession session, Consumer<OutboundMessage> replier) {
         return "[\"" + new String(JsonStringEncoder.getInstance().quoteAsString(text)) + "\"]";
     }
 
-    private static OutboundMessage reply(WireMessage request, DestinationName to, boolean succeeded, String json) {
+    private static OutboundMessage reply(CoreWireMessage request, DestinationName to, boolean succeeded, String json) {
         OutboundMessage reply = new OutboundMessage(to);
         reply.fields.text(json);
         reply.property("_AMQ_OperationSucceeded", succeeded);
-        if (request.properties().get(Messages.CORRELATION_ID) instanceof String correlationId) {
+        if (request.properties().get(CoreMessageConverter.CORRELATION_ID) instanceof String correlationId) {
             reply.fields.correlationId(correlationId);
         } else if (request.id() != null) {
             reply.fields.correlationId("ID:" + request.id());
@@ -73,17 +73,17 @@ record Management(CoreSession session, Consumer<OutboundMessage> replier) {
         return reply;
     }
 
-    private void operate(WireMessage request, Completion<Nothing> completion) {
+    private void operate(CoreWireMessage request, Completion<Nothing> completion) {
         Object operation = request.properties().get("_AMQ_OperationName");
         boolean createsQueue = "createQueue".equals(operation);
         if (!"broker".equals(request.properties().get("_AMQ_ResourceName"))
                 || !(createsQueue || "createAddress".equals(operation))) {
-            completion.onFailed(Errors.unsupported(
+            completion.onFailed(CoreErrors.unsupported(
                     "management other than createAddress and createQueue",
                     "use the corduroy command, the HTTP API or Jolokia"));
             return;
         }
-        Completion<Nothing> created = Queues.ignoringConflict(completion);
+        Completion<Nothing> created = QueueRequestHandler.ignoringConflict(completion);
         try {
             Map<String, String> arguments = argumentsOf(request.body(), createsQueue);
             String address = arguments.getOrDefault("address", arguments.getOrDefault("name", ""));
@@ -106,16 +106,16 @@ record Management(CoreSession session, Consumer<OutboundMessage> replier) {
     }
 
     /** The gateway refuses the attributes that it does not know. */
-    private static Request.CreateQueue queueOf(String address, String routing, Map<String, String> arguments) {
+    private static CoreRequest.CreateQueue queueOf(String address, String routing, Map<String, String> arguments) {
         Map<String, String> options = new TreeMap<>(arguments);
         options.keySet()
                 .removeAll(
                         Set.of("address", "name", "filter-string", "routing-type", "durable", "auto-create-address"));
-        return new Request.CreateQueue(
+        return new CoreRequest.CreateQueue(
                 address,
                 arguments.getOrDefault("name", address),
                 arguments.getOrDefault("filter-string", ""),
-                routing.equals("ANYCAST") ? Routing.ANYCAST : Routing.MULTICAST,
+                routing.equals("ANYCAST") ? RoutingKind.ANYCAST : RoutingKind.MULTICAST,
                 true,
                 false,
                 false,
@@ -127,7 +127,7 @@ record Management(CoreSession session, Consumer<OutboundMessage> replier) {
     /** Names the arguments, which are a JSON array: strings by their place, or one queue configuration in JSON. */
     private static Map<String, String> argumentsOf(ByteBuffer body, boolean ofQueue)
             throws IOException, MalformedFrameException {
-        WireInput in = new WireInput(body);
+        CoreInput in = new CoreInput(body);
         if (in.remaining() > MAX_REQUEST_BYTES || !in.readBoolean()) {
             throw new IOException("they are missing or too long");
         }

@@ -1,12 +1,12 @@
 package io.corduroy.artemis;
 
-import io.corduroy.artemis.wire.Request;
-import io.corduroy.artemis.wire.Response;
+import io.corduroy.artemis.wire.CoreRequest;
+import io.corduroy.artemis.wire.CoreResponse;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Nothing;
 import io.corduroy.gateway.Gateway;
+import io.corduroy.gateway.OutcomeJoiner;
 import io.corduroy.gateway.Sender;
-import io.corduroy.gateway.Tally;
 import io.corduroy.protocol.DestinationName;
 import java.util.HashMap;
 import java.util.List;
@@ -49,7 +49,7 @@ final class ProducerCredit {
         return isUsed;
     }
 
-    void request(Request.ProducerCredit request) {
+    void request(CoreRequest.ProducerCredit request) {
         isUsed = true;
         accountOf(request.address()).requestedBytes += Math.max(0, request.bytes());
         grant(request.address());
@@ -104,7 +104,7 @@ final class ProducerCredit {
         }
         int handles = Gateway.handlesOf(address);
         session.client.socket.addHandles(handles);
-        Tally all = new Tally();
+        OutcomeJoiner all = new OutcomeJoiner();
         targets.forEach(each -> sender.get().checkRoom(each, all.part()));
         all.then(completion.precededBy(() -> session.client.socket.addHandles(-handles)));
     }
@@ -114,7 +114,7 @@ final class ProducerCredit {
         if (!isWithheld(account)) {
             accounts.remove(address);
             int bytes = (int) Math.min(Integer.MAX_VALUE, account.requestedBytes);
-            session.replies.write(new Response.ProducerCredit(bytes, address, refused));
+            session.replies.write(new CoreResponse.ProducerCredit(bytes, address, refused));
         }
     }
 

@@ -9,11 +9,11 @@ final class WaitingBody {
     private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
 
     private final DispatchRoom room;
-    private final Spool.Part spooled;
+    private final LargeBodySpool.Part spooled;
     private ByteBuffer inHeap;
     private int remainingBytes;
 
-    WaitingBody(ByteBuffer body, DispatchRoom room, Spool spool) {
+    WaitingBody(ByteBuffer body, DispatchRoom room, LargeBodySpool spool) {
         this.room = room;
         spooled = spool.newPart();
         inHeap = body.slice();

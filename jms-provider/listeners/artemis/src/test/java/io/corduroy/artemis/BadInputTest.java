@@ -18,7 +18,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.read.ListAppender;
-import io.corduroy.artemis.wire.Response;
+import io.corduroy.artemis.wire.CoreResponse;
 import io.corduroy.harness.ArtemisClient;
 import io.corduroy.harness.ArtemisClient.Packet;
 import io.corduroy.harness.CorePackets;
@@ -182,7 +182,7 @@ class BadInputTest extends CoreFixture {
 
             assertThat(client.readToEnd())
                     .extracting(ArtemisClient.Packet::type)
-                    .endsWith(new Response.Disconnect().type());
+                    .endsWith(new CoreResponse.Disconnect().type());
         }
     }
 

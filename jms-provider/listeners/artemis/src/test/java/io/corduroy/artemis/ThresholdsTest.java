@@ -137,7 +137,7 @@ class ThresholdsTest {
 
     @Test
     void moreAddressesThanAreRememberedGainASecondKindWhileSendsGoOn() throws Exception {
-        int addresses = 2 * Addresses.REMEMBERED;
+        int addresses = 2 * AddressResolver.REMEMBERED;
         Map<String, List<Integer>> queued = new TreeMap<>();
         Map<String, List<Integer>> published = new TreeMap<>();
         Session session = session(UNCONFIRMED);
@@ -305,14 +305,14 @@ class ThresholdsTest {
 
     @Test
     void requestsThatNameMoreLostTemporaryQueuesThanAreReplacedAllArrive() throws Exception {
-        int count = Temporaries.MAX_REPLACED + 1 + random.nextInt(20);
+        int count = TemporaryQueueTable.MAX_REPLACED + 1 + random.nextInt(20);
         Connection requester = connect("reconnectAttempts=-1&retryInterval=10");
         Session session = requester.createSession();
         List<TemporaryQueue> lost = new ArrayList<>();
         while (lost.size() < count) {
             lost.add(session.createTemporaryQueue());
         }
-        AddressesTest.reconnect(requester);
+        AddressResolverTest.reconnect(requester);
         Await.until(
                 "the temporary queues have ended",
                 () -> administer(AdminVerb.QUEUE_LIST, Map.of()).isEmpty());
@@ -328,7 +328,8 @@ class ThresholdsTest {
         Session reader = session("");
         assertThat(numbersOf(reader.createConsumer(reader.createQueue("q"))))
                 .isEqualTo(IntStream.range(0, count).boxed().toList());
-        assertThat(administer(AdminVerb.QUEUE_LIST, Map.of())).hasSizeLessThanOrEqualTo(1 + Temporaries.MAX_REPLACED);
+        assertThat(administer(AdminVerb.QUEUE_LIST, Map.of()))
+                .hasSizeLessThanOrEqualTo(1 + TemporaryQueueTable.MAX_REPLACED);
     }
 
     @Test
@@ -364,7 +365,7 @@ class ThresholdsTest {
 
     @Test
     void aBlockingQueueLosesNothingOfMoreSendsThanMayExceedItsLimitOrWait() throws Exception {
-        int count = ProducerCredit.MAX_BEYOND_LIMIT + 2 * Replies.MAX_WAITING + random.nextInt(100);
+        int count = ProducerCredit.MAX_BEYOND_LIMIT + 2 * CoreReplyWriter.MAX_WAITING + random.nextInt(100);
         administer(AdminVerb.QUEUE_CREATE, Map.of("name", "q", "max-messages", "10", "overflow", "block"));
         Session session = session(UNCONFIRMED + "producerWindowSize=1000000000");
         FutureTask<Void> sending = new FutureTask<>(() -> {

@@ -1,6 +1,6 @@
 package io.corduroy.gateway;
 
-import io.corduroy.gateway.Unsettled.State;
+import io.corduroy.gateway.UnsettledMessage.State;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.LaneRangeSet;
 import java.util.HashMap;
@@ -28,7 +28,7 @@ final class BranchMessages {
         VOID
     }
 
-    private final Map<LaneRange, Unsettled> lost = new HashMap<>();
+    private final Map<LaneRange, UnsettledMessage> lost = new HashMap<>();
     private final LaneRangeSet deciding = new LaneRangeSet();
     private final LaneRangeSet prepared = new LaneRangeSet();
     private final LaneRangeSet backEarly = new LaneRangeSet();
@@ -42,7 +42,7 @@ final class BranchMessages {
     }
 
     Arrival onDelivered(LaneRange one) {
-        Unsettled again = lost.isEmpty() ? null : lost.remove(one);
+        UnsettledMessage again = lost.isEmpty() ? null : lost.remove(one);
         if (again != null) {
             again.state = State.HELD;
             return Arrival.COPY;
@@ -56,7 +56,7 @@ final class BranchMessages {
     /** A new leader does not have this message, so the client's copy is the only one, and stays valid after a rollback. */
     void onVanished(LaneRange one) {
         vanished.add(one);
-        Unsettled awaited = lost.remove(one);
+        UnsettledMessage awaited = lost.remove(one);
         if (awaited != null) {
             awaited.state = State.HELD;
         }
@@ -75,34 +75,34 @@ final class BranchMessages {
     }
 
     /** From now on the broker may take these messages back. */
-    void onDeciding(List<Unsettled> messages) {
+    void onDeciding(List<UnsettledMessage> messages) {
         if (!hasCopies) {
             return;
         }
-        deciding.addAll(Unsettled.rangesOf(messages));
-        prepared.removeAll(Unsettled.rangesOf(messages));
+        deciding.addAll(UnsettledMessage.rangesOf(messages));
+        prepared.removeAll(UnsettledMessage.rangesOf(messages));
     }
 
     /** The branch waits for its decision, which may come through another connection. */
-    void onStillPrepared(List<Unsettled> messages) {
+    void onStillPrepared(List<UnsettledMessage> messages) {
         if (!hasCopies) {
             return;
         }
-        prepared.addAll(Unsettled.rangesOf(messages));
-        deciding.removeAll(Unsettled.rangesOf(messages));
+        prepared.addAll(UnsettledMessage.rangesOf(messages));
+        deciding.removeAll(UnsettledMessage.rangesOf(messages));
     }
 
-    void onCommitted(List<Unsettled> messages) {
+    void onCommitted(List<UnsettledMessage> messages) {
         if (!deciding.isEmpty()) {
-            deciding.removeAll(Unsettled.rangesOf(messages));
+            deciding.removeAll(UnsettledMessage.rangesOf(messages));
         }
     }
 
     /** The client holds the messages again; the engine holds only those in the ranges. */
-    void onRolledBack(List<Unsettled> messages, List<LaneRange> stillHeld) {
+    void onRolledBack(List<UnsettledMessage> messages, List<LaneRange> stillHeld) {
         LaneRangeSet held = new LaneRangeSet();
         held.addAll(stillHeld);
-        for (Unsettled message : messages) {
+        for (UnsettledMessage message : messages) {
             LaneRange range = message.delivery.range();
             message.counted |= !held.containsAll(range);
             boolean valid = held.containsAll(range) || backEarly.containsAll(range) || vanished.containsAll(range);
@@ -115,7 +115,7 @@ final class BranchMessages {
         }
     }
 
-    void forget(Unsettled message) {
+    void forget(UnsettledMessage message) {
         if (!vanished.isEmpty()) {
             vanished.remove(message.delivery.range());
         }

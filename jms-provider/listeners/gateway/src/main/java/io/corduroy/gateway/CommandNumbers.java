@@ -33,7 +33,7 @@ public final class CommandNumbers {
     }
 
     /** Makes the commit of a transaction fail unless all commands from its start through its end have arrived. */
-    public void requireAll(long from, long through, Transaction work) {
+    public void requireAll(long from, long through, GatewayTransaction work) {
         if (from > 0 && !containsAll(from, through)) {
             work.fail(Failure.refused(
                     ErrorCode.TRANSACTION_ROLLED_BACK, "its acknowledgments may have been lost in the failover"));

@@ -6,14 +6,14 @@ import io.corduroy.server.config.GatewaySettings;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.config.Settings;
 import io.corduroy.server.heap.Heap;
-import io.corduroy.server.heap.Share;
+import io.corduroy.server.heap.HeapLimit;
 import io.corduroy.server.listener.ListenerContext;
 import io.corduroy.server.text.Printable;
 import io.corduroy.transport.Link;
 import io.corduroy.transport.RefusalLog;
 import io.corduroy.transport.budget.BufferBudget;
-import io.corduroy.transport.budget.MemoryPool.Account;
 import io.corduroy.transport.budget.MemoryPool;
+import io.corduroy.transport.budget.MemoryPool.Account;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
@@ -40,7 +40,7 @@ public final class Gateway {
 
     /** What all listeners of a node have taken of its pool. */
     private record Memory(
-            Upload.Pool uploads,
+            UploadBudget.Pool uploads,
             Account assembling,
             Account unread,
             Account logins,
@@ -49,13 +49,13 @@ public final class Gateway {
             DeliveryReserve reserve) {
         Memory(Heap heap, BufferBudget buffers, MemoryPool pool) {
             this(
-                    new Upload.Pool(pool.open(heap.bytes(Share.GATEWAY_UPLOADS)), buffers),
-                    pool.open(heap.bytes(Share.GATEWAY_ASSEMBLY)),
-                    pool.open(heap.bytes(Share.GATEWAY_UNREAD)),
-                    pool.open(heap.bytes(Share.GATEWAY_LOGINS)),
-                    pool.open(heap.bytes(Share.GATEWAY_HANDLES)),
-                    pool.open(heap.bytes(Share.GATEWAY_HANDLES)),
-                    new DeliveryReserve(heap.bytes(Share.GATEWAY_HANDLES) / HANDLE_BYTES));
+                    new UploadBudget.Pool(pool.open(heap.bytes(HeapLimit.GATEWAY_UPLOADS)), buffers),
+                    pool.open(heap.bytes(HeapLimit.GATEWAY_ASSEMBLY)),
+                    pool.open(heap.bytes(HeapLimit.GATEWAY_UNREAD)),
+                    pool.open(heap.bytes(HeapLimit.GATEWAY_LOGINS)),
+                    pool.open(heap.bytes(HeapLimit.GATEWAY_HANDLES)),
+                    pool.open(heap.bytes(HeapLimit.GATEWAY_HANDLES)),
+                    new DeliveryReserve(heap.bytes(HeapLimit.GATEWAY_HANDLES) / HANDLE_BYTES));
         }
     }
 
@@ -67,9 +67,9 @@ public final class Gateway {
     final String protocol;
     final OpenBranches openBranches = new OpenBranches();
     final BranchClaims claims;
-    final Connections connections;
+    final ConnectionRegistry connections;
     final RefusalLog refusals = new RefusalLog();
-    final Upload.Pool uploads;
+    final UploadBudget.Pool uploads;
     final AtomicLong compressedBytes = new AtomicLong();
 
     /** The pool does not lower it: that would close ordinary connections. */
@@ -88,7 +88,7 @@ public final class Gateway {
 
     public Gateway(GatewayNode context, String protocol) {
         Heap heap = new Heap(context.heapBytes());
-        this.maxHandles = heap.bytes(Share.GATEWAY_HANDLES) / HANDLE_BYTES;
+        this.maxHandles = heap.bytes(HeapLimit.GATEWAY_HANDLES) / HANDLE_BYTES;
         this.context = context;
         this.protocol = protocol;
         this.awaitedLogins = new AwaitedLogins(context.config().get(Settings.LISTEN_MAX_CONNECTIONS));
@@ -96,10 +96,10 @@ public final class Gateway {
         this.memory = context.shared(
                 Memory.class,
                 () -> new Memory(heap, context.buffers(), context.buffers().pool()));
-        this.connections = context.shared(Connections.class, () -> new Connections(context));
+        this.connections = context.shared(ConnectionRegistry.class, () -> new ConnectionRegistry(context));
         this.uploads = memory.uploads;
         this.maxMessageBytes = (int)
-                Math.min(context.config().get(GatewaySettings.MAX_MESSAGE_SIZE), heap.bytes(Share.GATEWAY_MESSAGE));
+                Math.min(context.config().get(GatewaySettings.MAX_MESSAGE_SIZE), heap.bytes(HeapLimit.GATEWAY_MESSAGE));
     }
 
     public NodeConfig config() {
@@ -195,7 +195,7 @@ public final class Gateway {
      * How many unsettled messages one receiver may hold now: as many as are free. Busy receivers thus end up with equal parts, and
      * leave one more for a newcomer.
      */
-    public long deliveryShare() {
+    public long deliveryAllowance() {
         return Math.max(GUARANTEED_DELIVERIES, 2 * maxHandles - usedHandles());
     }
 

@@ -56,8 +56,8 @@ public final class GatewayConnection {
     }
 
     private final Supplier<GatewayEngine> engines;
-    private final Tenure tenure;
-    private final Credentials credentials;
+    private final ClientIdLease lease;
+    private final GatewayCredentials credentials;
     private final Set<DestinationName> temporaries = new HashSet<>();
     private final List<Completion<Nothing>> closers = new ArrayList<>(0);
     private GatewayEngine host;
@@ -68,17 +68,17 @@ public final class GatewayConnection {
     private boolean dismissed;
     private long patientUntilMs = Long.MIN_VALUE;
 
-    public GatewayConnection(Gateway gateway, Link<?> socket, Login login, Listener listener) {
+    public GatewayConnection(Gateway gateway, Link<?> socket, LoginRequest login, Listener listener) {
         engines = () -> new GatewayEngine(gateway, socket, login, listener);
         host = engines.get();
-        tenure = new Tenure(gateway.connections, socket, login, listener, this::liftThrottle);
+        lease = new ClientIdLease(gateway.connections, socket, login, listener, this::liftThrottle);
         credentials = login.credentials();
     }
 
     /** Logs in. Until that has succeeded, only {@link #close} may be called. */
     public void open(Completion<Nothing> completion) {
         loggingIn = true;
-        tenure.begin(this::attemptLogin, completion.precededBy(() -> {
+        lease.begin(this::attemptLogin, completion.precededBy(() -> {
             loggingIn = false;
             if (!closers.isEmpty()) {
                 close(Completion.ignored());
@@ -142,7 +142,7 @@ public final class GatewayConnection {
         host.storesBlockedSends = true;
     }
 
-    public Lookups lookups() {
+    public DestinationFinder lookups() {
         return host.lookups;
     }
 
@@ -202,7 +202,7 @@ public final class GatewayConnection {
             ConsumerTarget source, boolean browses, Receiver.Listener listener, Completion<Nothing> completion) {
         Receiver receiver = new Receiver(host, browses, listener);
         Completion<Nothing> outcome = Completion.<Nothing>of(completion::onDone, failure -> {
-                    receiver.close(List.of(), Outcome.UNSEEN, Completion.ignored());
+                    receiver.close(List.of(), DeliveryOutcome.UNSEEN, Completion.ignored());
                     completion.onFailed(failure);
                 })
                 .precededBy(receiver::onOpeningEnded);
@@ -216,8 +216,8 @@ public final class GatewayConnection {
         return receiver;
     }
 
-    public Transaction transaction() {
-        return new Transaction(host);
+    public GatewayTransaction transaction() {
+        return new GatewayTransaction(host);
     }
 
     /** Creates this connection's table of XA branches. */
@@ -262,7 +262,10 @@ public final class GatewayConnection {
 
     /** Deletes a queue or topic with its messages, unless it has consumers. A missing one counts as deleted. */
     public void delete(DestinationName name, Completion<Nothing> completion) {
-        host.steps.await(() -> mustWait(name), completion, (done, stepAside) -> new Deletion(host, name, done).start());
+        host.steps.await(
+                () -> mustWait(name),
+                completion,
+                (done, stepAside) -> new DestinationDeletion(host, name, done).start());
     }
 
     /** Finds the durable subscription with this client ID and name, on any topic. */
@@ -374,7 +377,7 @@ public final class GatewayConnection {
             return;
         }
         closers.add(completion);
-        tenure.onClosing();
+        lease.onClosing();
         if (host.closing || loggingIn) {
             return;
         }
@@ -477,7 +480,7 @@ public final class GatewayConnection {
     }
 
     private void onEnded(boolean confirmed) {
-        tenure.onEnded();
+        lease.onEnded();
         for (Completion<Nothing> closer : closers) {
             if (confirmed) {
                 closer.onDone(Nothing.NOTHING);

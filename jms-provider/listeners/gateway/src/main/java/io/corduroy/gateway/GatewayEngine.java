@@ -5,7 +5,7 @@ import io.corduroy.client.engine.EngineConfig;
 import io.corduroy.client.engine.Failure;
 import io.corduroy.client.engine.Gap;
 import io.corduroy.client.engine.ProducerIdentity;
-import io.corduroy.client.engine.routing.Names;
+import io.corduroy.client.engine.routing.NameTranslator;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.LaneRange;
@@ -44,10 +44,10 @@ final class GatewayEngine extends EngineHost {
     final Gateway gateway;
     final Link<?> socket;
     final UnfinishedCalls backlog;
-    final Throttle throttle;
-    final Steps steps;
-    final Lookups lookups;
-    final Names names;
+    final RateThrottle throttle;
+    final CallSequencer steps;
+    final DestinationFinder lookups;
+    final NameTranslator names;
     final SessionPool sendingSessions;
     final SessionPool receivingSessions;
     final Map<Integer, Receiver> receivers = new LinkedHashMap<>();
@@ -78,23 +78,23 @@ final class GatewayEngine extends EngineHost {
     /** Whether the engine is closed, so that every call fails. */
     boolean ended;
 
-    GatewayEngine(Gateway gateway, Link<?> socket, Login login, GatewayConnection.Listener listener) {
+    GatewayEngine(Gateway gateway, Link<?> socket, LoginRequest login, GatewayConnection.Listener listener) {
         super(configOf(gateway, login), socket.loop(), login.credentials().account);
         this.gateway = gateway;
         this.socket = socket;
         this.listener = listener;
-        throttle = new Throttle(this, login.credentials().account);
+        throttle = new RateThrottle(this, login.credentials().account);
         backlog = new UnfinishedCalls(
                 socket, gateway.context.buffers(), gateway.context.tuning(), listener, () -> run(this::freeMemory));
-        steps = new Steps(this, backlog);
-        lookups = new Lookups(this, gateway.context.tuning().maxLookups());
+        steps = new CallSequencer(this, backlog);
+        lookups = new DestinationFinder(this, gateway.context.tuning().maxLookups());
         IntSupplier sessionIds = () -> ++lastSessionId;
-        names = Names.interpreting(engine, gateway.nameSyntax(), sessionIds, this::nextConsumerId);
+        names = NameTranslator.interpreting(engine, gateway.nameSyntax(), sessionIds, this::nextConsumerId);
         sendingSessions = new SessionPool(engine, this::nextPooledSession);
         receivingSessions = new SessionPool(engine, this::nextPooledSession);
     }
 
-    private static EngineConfig configOf(Gateway gateway, Login login) {
+    private static EngineConfig configOf(Gateway gateway, LoginRequest login) {
 
         return new EngineConfig(
                 gateway.context.newInstance(),

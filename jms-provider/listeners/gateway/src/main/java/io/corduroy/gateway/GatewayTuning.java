@@ -7,7 +7,7 @@ package io.corduroy.gateway;
  * @param maxInTransitBytes the same in bytes
  * @param maxCalls a socket is not read while it has more unfinished calls; fewer than any broker deduplicates after a failover
  * @param maxLookups the same for calls that open or close something, each of which may hold long texts; also how many
- *     {@link Lookups} run at once
+ *     {@link DestinationFinder} run at once
  * @param maxSendBytes the same for the bytes of its unfinished sends
  */
 public record GatewayTuning(int maxInTransit, int maxInTransitBytes, int maxCalls, int maxLookups, int maxSendBytes) {

@@ -22,8 +22,8 @@ final class OversizedMessages {
     private static final int MAX_COUNTED = 4_096;
 
     private final GatewayEngine host;
-    private final Returns returns;
-    private final Settlement settlement;
+    private final MessageReleaser returns;
+    private final SettlementTracker settlement;
     private LaneRangeSet kept = new LaneRangeSet();
     /** Those that have counted as failed since their last offer. Some have gone elsewhere, so it is cleared when it is large. */
     private final LaneRangeSet counted = new LaneRangeSet();
@@ -32,7 +32,7 @@ final class OversizedMessages {
     private int count;
     private int delayMs = FIRST_DELAY_MS;
 
-    OversizedMessages(GatewayEngine host, Returns returns, Settlement settlement) {
+    OversizedMessages(GatewayEngine host, MessageReleaser returns, SettlementTracker settlement) {
         this.settlement = settlement;
         this.host = host;
         this.returns = returns;
@@ -70,7 +70,7 @@ final class OversizedMessages {
     private void offer() {
         List<LaneRange> all = takeAll();
         if (!host.closing) {
-            returns.add(all, Outcome.DECLINED, Completion.ignored());
+            returns.add(all, DeliveryOutcome.DECLINED, Completion.ignored());
         }
     }
 

@@ -6,7 +6,7 @@ import io.corduroy.client.engine.Delivery;
 import io.corduroy.client.engine.Failure;
 import io.corduroy.client.engine.Nothing;
 import io.corduroy.client.engine.routing.ConsumerTarget;
-import io.corduroy.gateway.Unsettled.Progress;
+import io.corduroy.gateway.UnsettledMessage.Progress;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.LaneRangeSet;
@@ -21,7 +21,7 @@ import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A consumer or browser. It opens and closes here; {@link Credit} passes its messages on, and {@link Settlement} ends them. */
+/** A consumer or browser. It opens and closes here; {@link ReceiverCredit} passes its messages on, and {@link SettlementTracker} ends them. */
 public final class Receiver {
 
     private static final int HANDLES = 8;
@@ -29,13 +29,13 @@ public final class Receiver {
     /** A receiver's events. */
     public interface Listener {
         /**
-         * Writes a message to the socket, which uses one credit, and then calls {@link Unsettled#onSent}. A browser's
+         * Writes a message to the socket, which uses one credit, and then calls {@link UnsettledMessage#onSent}. A browser's
          * messages need no settlement.
          *
          * @throws JMSException if the protocol cannot carry it. It is then settled as failed, or left to other consumers after an
          *     {@link OversizedException}
          */
-        void onMessage(InboundMessage message, Unsettled handle) throws JMSException;
+        void onMessage(InboundMessage message, UnsettledMessage handle) throws JMSException;
 
         /** A browser has passed on all its messages. */
         void onBrowsed();
@@ -44,8 +44,8 @@ public final class Receiver {
         void onClosed(Failure failure);
 
         /** What the client does with its copies after a rollback. It never changes. */
-        default Redelivery redelivery() {
-            return Redelivery.BY_CLIENT;
+        default RollbackRedelivery redelivery() {
+            return RollbackRedelivery.BY_CLIENT;
         }
 
         /** Whether a browser also gets the messages that consumers hold. */
@@ -55,12 +55,12 @@ public final class Receiver {
     }
 
     final BranchMessages inBranches;
-    final Redelivery redelivery;
+    final RollbackRedelivery redelivery;
     final boolean browses;
-    final Prefetch prefetch;
-    final Settlement settlement;
-    final DeliveryShare share;
-    final Credit credit;
+    final PrefetchBuffer prefetch;
+    final SettlementTracker settlement;
+    final DeliveryAllowance allowance;
+    final ReceiverCredit credit;
 
     /** Equal for the receivers that compete with each other. */
     Object sourceKey = this;
@@ -91,12 +91,12 @@ public final class Receiver {
         this.browses = browses;
         this.listener = listener;
         this.redelivery = listener.redelivery();
-        this.inBranches = new BranchMessages(redelivery == Redelivery.BY_CLIENT);
-        this.prefetch = new Prefetch(host, this::wake);
-        Returns returns = new Returns(host, this, prefetch);
-        this.settlement = new Settlement(host, this, returns);
-        this.share = new DeliveryShare(host, this);
-        this.credit = new Credit(host, this, returns, listener);
+        this.inBranches = new BranchMessages(redelivery == RollbackRedelivery.BY_CLIENT);
+        this.prefetch = new PrefetchBuffer(host, this::wake);
+        MessageReleaser returns = new MessageReleaser(host, this, prefetch);
+        this.settlement = new SettlementTracker(host, this, returns);
+        this.allowance = new DeliveryAllowance(host, this);
+        this.credit = new ReceiverCredit(host, this, returns, listener);
         host.addHandles(HANDLES);
     }
 
@@ -163,7 +163,7 @@ public final class Receiver {
         if (browses) {
             options = (listener.browsesHeld() ? options.withBrowsesHeld() : options).withStrictByteLimit();
         } else {
-            options = options.ofGateway(redelivery == Redelivery.BY_CLIENT);
+            options = options.ofGateway(redelivery == RollbackRedelivery.BY_CLIENT);
         }
         GatewayTuning tuning = host.gateway.context.tuning();
         host.engine.openConsumer(
@@ -226,7 +226,7 @@ public final class Receiver {
      * @param prompted whether it acknowledges when another message arrives after a pause
      */
     public void expectLateAcknowledgments(int batch, boolean prompted) {
-        share.expectLateAcknowledgments(batch, prompted);
+        allowance.expectLateAcknowledgments(batch, prompted);
     }
 
     void wake() {
@@ -236,17 +236,17 @@ public final class Receiver {
     // Settlement
 
     /** Settles messages of this receiver, and completes when that is durable. Skips those that are settled or in a transaction. */
-    public void settle(List<Unsettled> messages, Outcome outcome, Completion<Nothing> completion) {
+    public void settle(List<UnsettledMessage> messages, DeliveryOutcome outcome, Completion<Nothing> completion) {
         settlement.settle(messages, outcome, completion);
     }
 
     /** Like {@link #settle} for messages that may come back here. Later ones wait for those that do so at once. */
-    public void release(List<Unsettled> messages, Outcome outcome, Completion<Nothing> completion) {
+    public void release(List<UnsettledMessage> messages, DeliveryOutcome outcome, Completion<Nothing> completion) {
         settlement.release(messages, outcome, completion);
     }
 
     /** The client finds a message expired. If its clock is ahead, returning the message at once would bring it back. */
-    public void expire(Unsettled message) {
+    public void expire(UnsettledMessage message) {
         settlement.expire(message);
     }
 
@@ -287,7 +287,7 @@ public final class Receiver {
      *
      * @param seen these get the outcome; all others go back unseen
      */
-    public void close(List<Unsettled> seen, Outcome outcome, Completion<Nothing> completion) {
+    public void close(List<UnsettledMessage> seen, DeliveryOutcome outcome, Completion<Nothing> completion) {
         close(seen, outcome, false, completion);
     }
 
@@ -297,20 +297,24 @@ public final class Receiver {
      *
      * @param seen only these count as delivered
      */
-    public void closeUnreported(List<Unsettled> seen, Completion<Nothing> completion) {
-        close(seen, Outcome.RETURNED, true, completion);
+    public void closeUnreported(List<UnsettledMessage> seen, Completion<Nothing> completion) {
+        close(seen, DeliveryOutcome.RETURNED, true, completion);
     }
 
-    private void close(List<Unsettled> seen, Outcome outcome, boolean flagsWritten, Completion<Nothing> completion) {
+    private void close(
+            List<UnsettledMessage> seen,
+            DeliveryOutcome outcome,
+            boolean flagsWritten,
+            Completion<Nothing> completion) {
         if (closed) {
             completion.onDone(Nothing.NOTHING);
             return;
         }
         closed = true;
-        share.repay();
+        allowance.repay();
         host.addHandles(-HANDLES);
         List<LaneRange> settled = settlement.take(seen.stream()
-                .filter(each -> !each.counted || outcome != Outcome.RETURNED)
+                .filter(each -> !each.counted || outcome != DeliveryOutcome.RETURNED)
                 .toList());
         LaneRangeSet unseen = new LaneRangeSet();
         List<LaneRange> written = settlement.take(
@@ -340,7 +344,7 @@ public final class Receiver {
 
     void onClosedByBroker(Failure failure) {
         if (!closed) {
-            close(settlement.select(each -> true), Outcome.RETURNED, Completion.ignored());
+            close(settlement.select(each -> true), DeliveryOutcome.RETURNED, Completion.ignored());
             listener.onClosed(failure);
         }
     }
@@ -361,7 +365,7 @@ public final class Receiver {
     /** The connection has ended. */
     void discard() {
         closed = true;
-        share.repay();
+        allowance.repay();
         settlement.select(each -> true).forEach(settlement::forget);
     }
 }

@@ -12,8 +12,8 @@ final class ReceiverMemory {
     private static final int BROWSE_AHEAD_BYTES = 64 << 10;
 
     private final GatewayEngine host;
-    private final DeliveryShare share;
-    private final Prefetch prefetch;
+    private final DeliveryAllowance allowance;
+    private final PrefetchBuffer prefetch;
     private final Runnable onRetry;
 
     /** The room that was missing when a message was sent back. */
@@ -26,9 +26,9 @@ final class ReceiverMemory {
     private int latestBytes = BufferBudget.FREE_BYTES;
     private boolean forgets;
 
-    ReceiverMemory(GatewayEngine host, DeliveryShare share, Prefetch prefetch, Runnable onRetry) {
+    ReceiverMemory(GatewayEngine host, DeliveryAllowance allowance, PrefetchBuffer prefetch, Runnable onRetry) {
         this.host = host;
-        this.share = share;
+        this.allowance = allowance;
         this.prefetch = prefetch;
         this.onRetry = onRetry;
     }
@@ -40,7 +40,7 @@ final class ReceiverMemory {
             return 0;
         }
         neededBytes = 0;
-        long count = share.room();
+        long count = allowance.room();
         return output.isScarce() ? Math.min(count, Math.max(1, BufferBudget.FREE_BYTES / latestBytes)) : count;
     }
 
@@ -64,7 +64,7 @@ final class ReceiverMemory {
         }
         return prefetch.bytes() <= BufferBudget.FREE_BYTES
                 || awaitsCopies
-                || (share.room() > 0 && (host.socket.isWritable() || !output.isScarce()));
+                || (allowance.room() > 0 && (host.socket.isWritable() || !output.isScarce()));
     }
 
     /** The next message may be smaller by then: a competitor can take this one, or another can overtake it. */

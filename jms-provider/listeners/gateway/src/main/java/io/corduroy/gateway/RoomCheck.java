@@ -14,7 +14,7 @@ record RoomCheck(GatewayEngine host, Sender sender) {
     void start(DestinationName written, Completion<Nothing> completion) {
         Completion<Nothing> outcome = onlyIfFull(completion);
         host.names.targetsOf(written, host.steps.outside(outcome.after(members -> {
-            Tally all = new Tally();
+            OutcomeJoiner all = new OutcomeJoiner();
             members.forEach(member -> checkIfExists(member, onlyIfFull(all.part())));
             all.then(outcome);
         })));
@@ -50,9 +50,9 @@ record RoomCheck(GatewayEngine host, Sender sender) {
 
     private void check(DestinationName name, Completion<Nothing> completion) {
         host.engine.route(sender.session().id(), name, true, host.steps.outside(completion.after(route -> {
-            Tally all = new Tally();
-            for (int share = 0; share < route.spread().size(); share++) {
-                ask(route.targetOf(name, share), false, onlyIfFull(all.part()));
+            OutcomeJoiner all = new OutcomeJoiner();
+            for (int queuePartition = 0; queuePartition < route.partitionSet().size(); queuePartition++) {
+                ask(route.targetOf(name, queuePartition), false, onlyIfFull(all.part()));
             }
             all.then(completion);
         })));

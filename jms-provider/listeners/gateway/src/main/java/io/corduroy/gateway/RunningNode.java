@@ -6,10 +6,10 @@ import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.frame.Frame;
 import io.corduroy.server.config.NodeConfig;
-import io.corduroy.server.link.FrontDoor;
+import io.corduroy.server.link.ClientAcceptor;
 import io.corduroy.server.link.GatewayClient;
 import io.corduroy.server.link.QueryHandlers;
-import io.corduroy.server.listener.Channel;
+import io.corduroy.server.listener.EngineChannel;
 import io.corduroy.server.listener.ListenerContext;
 import io.corduroy.transport.Link;
 import io.corduroy.transport.LinkHandler;
@@ -98,21 +98,21 @@ record RunningNode(ListenerContext context) implements GatewayNode {
 
             @Override
             public void authorizeProducer(DestinationName destination, Completion<Nothing> completion) {
-                FrontDoor.authorizeProducer(Objects.requireNonNull(local), destination, completion);
+                ClientAcceptor.authorizeProducer(Objects.requireNonNull(local), destination, completion);
             }
 
             @Override
             public void chargeSend() {
-                FrontDoor.chargeSend(Objects.requireNonNull(local));
+                ClientAcceptor.chargeSend(Objects.requireNonNull(local));
             }
 
             @Override
             public long throttleMs() {
-                return FrontDoor.throttleMs(Objects.requireNonNull(local));
+                return ClientAcceptor.throttleMs(Objects.requireNonNull(local));
             }
 
             @Override
-            public Channel dial(int node, Channel engine) {
+            public EngineChannel dial(int node, EngineChannel engine) {
                 return context.userLinks()
                         .dialerFor(socket, client, server -> local = server)
                         .dial(node, engine);

@@ -53,23 +53,27 @@ public final class Sender {
     }
 
     /** Completes when the message is confirmed. A failure other than that of the conversion, or a deleted temporary destination, dooms the transaction. */
-    public void send(OutboundMessage message, @Nullable Transaction transaction, Completion<Nothing> completion) {
+    public void send(
+            OutboundMessage message, @Nullable GatewayTransaction transaction, Completion<Nothing> completion) {
         send(() -> message, transaction, completion);
     }
 
     /** The same for a message whose conversion may fail. */
-    public void send(Inflation message, @Nullable Transaction transaction, Completion<Nothing> completion) {
+    public void send(Inflation message, @Nullable GatewayTransaction transaction, Completion<Nothing> completion) {
         admit(message, transaction, completion).ifPresent(send -> host.steps.addPart(send, send::start));
     }
 
     /** The same for a compressed message. Like a large frame it waits for memory, and other connections run before each one. */
     public void sendInflated(
-            int compressedBytes, Inflation message, @Nullable Transaction transaction, Completion<Nothing> completion) {
+            int compressedBytes,
+            Inflation message,
+            @Nullable GatewayTransaction transaction,
+            Completion<Nothing> completion) {
         unfinished++;
         UnfinishedCalls.Ticket ticket = host.backlog.add(UnfinishedCalls.Kind.CALL, compressedBytes);
         host.gateway.compressedBytes.addAndGet(compressedBytes);
         host.steps.addPart(
-                Steps.Caller.of(transaction == null ? this : transaction),
+                CallSequencer.Caller.of(transaction == null ? this : transaction),
                 next -> whenRoom(0, () -> {
                     unfinished--;
                     host.gateway.compressedBytes.addAndGet(-compressedBytes);
@@ -84,7 +88,7 @@ public final class Sender {
      * is full and rejects. Neither later calls nor the end of the connection wait for it.
      */
     public void checkRoom(DestinationName written, Completion<Nothing> completion) {
-        host.steps.run(Steps.Caller.of(this), () -> new RoomCheck(host, this).start(written, completion));
+        host.steps.run(CallSequencer.Caller.of(this), () -> new RoomCheck(host, this).start(written, completion));
     }
 
     private void whenRoom(int delayMs, Runnable action) {
@@ -97,24 +101,25 @@ public final class Sender {
         });
     }
 
-    private Optional<Send> admit(Inflation message, @Nullable Transaction transaction, Completion<Nothing> completion) {
+    private Optional<SendOperation> admit(
+            Inflation message, @Nullable GatewayTransaction transaction, Completion<Nothing> completion) {
         OutboundMessage plain;
-        Envelope envelope;
+        MessageEnvelope envelope;
         try {
             plain = message.inflate();
             requireDeliverable(plain);
-            envelope = Envelope.of(plain, host.welcome(), host.gateway.nowMs());
+            envelope = MessageEnvelope.of(plain, host.welcome(), host.gateway.nowMs());
         } catch (JMSException e) {
             completion.onFailed(Failure.invalid(String.valueOf(e.getMessage())));
             return Optional.empty();
         }
         boolean paced = unfinished++ == 0 || (credited && !host.receivers.isEmpty());
-        Confirmation confirmation =
-                new Confirmation(host, envelope.sizeBytes(), paced, plain.withholdCredit, completion.precededBy(() -> {
+        SendConfirmation confirmation = new SendConfirmation(
+                host, envelope.sizeBytes(), paced, plain.withholdCredit, completion.precededBy(() -> {
                     unfinished--;
                     releaseIfDone();
                 }));
-        return Optional.of(new Send(host, this, envelope, transaction, confirmation, plain.fireAndForget));
+        return Optional.of(new SendOperation(host, this, envelope, transaction, confirmation, plain.fireAndForget));
     }
 
     /** A body can be larger as it is stored or delivered than it was in the sender's frames. */
@@ -204,8 +209,9 @@ public final class Sender {
     /** Puts a destination's route into {@link #routes}. */
     void resolve(int sessionId, DestinationName name, Completion<Nothing> completion) {
         host.engine.route(sessionId, name, true, completion.after(route -> {
-            Route own = route.isSpread()
-                    ? route.withOwnShare(Math.floorMod(key, route.spread().size()))
+            Route own = route.isPartitioned()
+                    ? route.withOwnQueuePartition(
+                            Math.floorMod(key, route.partitionSet().size()))
                     : route;
             routes.put(name, routes.continuing(name, own));
             host.addHandles(routes.size() - countedRoutes);

@@ -43,7 +43,7 @@ public abstract class StreamSocket implements LinkHandler<ByteBuffer>, GatewayCo
     public final Link<ByteBuffer> link;
 
     private final ArrayDeque<ByteBuffer> unread = new ArrayDeque<>(1);
-    private final Upload upload;
+    private final UploadBudget upload;
     private @Nullable GatewayConnection connection;
     private int holds;
     private int heldSends;
@@ -61,7 +61,7 @@ public abstract class StreamSocket implements LinkHandler<ByteBuffer>, GatewayCo
     protected StreamSocket(Gateway gateway, Link<ByteBuffer> link) {
         this.gateway = gateway;
         this.link = link;
-        upload = new Upload(gateway.uploads);
+        upload = new UploadBudget(gateway.uploads);
     }
 
     /** A protocol whose sockets must log in within the handshake timeout, and have no heartbeats until they set them. */
@@ -107,7 +107,7 @@ public abstract class StreamSocket implements LinkHandler<ByteBuffer>, GatewayCo
     }
 
     /** Opens the socket's connection. Further input waits for the outcome. */
-    public void logIn(Login login, Completion<GatewayConnection> completion) {
+    public void logIn(LoginRequest login, Completion<GatewayConnection> completion) {
         GatewayConnection opening = new GatewayConnection(gateway, link, login, this);
         if (connection != null) { // an earlier login was refused or is replaced
             connection.close(Completion.ignored());
@@ -315,7 +315,7 @@ public abstract class StreamSocket implements LinkHandler<ByteBuffer>, GatewayCo
     private void watchUpload() {
         if (!watching && upload.isCharged()) {
             watching = true;
-            LoopTasks.schedule(link.loop(), Upload.STALL_MS, () -> {
+            LoopTasks.schedule(link.loop(), UploadBudget.STALL_MS, () -> {
                 watching = false;
                 if (upload.isCharged() && upload.blocksOthers(isHeld())) {
                     onFailed(Failure.refused(

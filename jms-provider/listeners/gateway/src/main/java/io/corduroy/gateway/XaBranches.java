@@ -40,7 +40,7 @@ public final class XaBranches {
     private boolean replaying;
 
     private final class Branch {
-        final Transaction work = new Transaction(host);
+        final GatewayTransaction work = new GatewayTransaction(host);
         final BranchCompletion completion;
         final OpenBranches.Key key;
         final OpenBranches.Workers workers;
@@ -91,7 +91,7 @@ public final class XaBranches {
     }
 
     /** A branch that takes work. End it through this class only. */
-    public Optional<Transaction> find(BranchId id) {
+    public Optional<GatewayTransaction> find(BranchId id) {
         return Optional.ofNullable(branches.get(id))
                 .filter(branch -> !branch.sealed)
                 .map(branch -> branch.work);
@@ -300,10 +300,10 @@ public final class XaBranches {
     }
 
     private void ask(Consumer<XAOutcome> done, Consumer<Consumer<XAOutcome>> request) {
-        ask(Steps.Caller.of(this), done, request);
+        ask(CallSequencer.Caller.of(this), done, request);
     }
 
-    private void ask(Steps.Caller caller, Consumer<XAOutcome> done, Consumer<Consumer<XAOutcome>> request) {
+    private void ask(CallSequencer.Caller caller, Consumer<XAOutcome> done, Consumer<Consumer<XAOutcome>> request) {
         host.steps.<XAOutcome>start(caller, Completion.of(done, never -> {}), step -> request.accept(step::onDone));
     }
 

@@ -19,7 +19,7 @@ class BranchMessagesTest {
                 new Delivery(1, 1, 4, 1, 1, 1, 1, 1, 0, expirationMs, 0, 0, 0, Origin.HERE, ByteBuffer.allocate(0));
         BranchMessages messages = new BranchMessages(true);
 
-        messages.onRolledBack(List.of(new Unsettled(null, delivery)), List.of());
+        messages.onRolledBack(List.of(new UnsettledMessage(null, delivery)), List.of());
 
         assertThat(messages.awaitsAny(100)).isEqualTo(awaited);
         assertThat(messages.onDelivered(delivery.range())).isEqualTo(BranchMessages.Arrival.COPY);
@@ -30,7 +30,7 @@ class BranchMessagesTest {
     @SuppressWarnings("NullAway") // the message needs no receiver here
     void aCopyStaysValidIfItsMessageVanishesBeforeOrAfterTheRollback(boolean before) {
         Delivery delivery = new Delivery(1, 1, 14, 1, 1, 1, 1, 1, 0, 0, 0, 0, 0, Origin.HERE, ByteBuffer.allocate(0));
-        Unsettled copy = new Unsettled(null, delivery);
+        UnsettledMessage copy = new UnsettledMessage(null, delivery);
         BranchMessages messages = new BranchMessages(true);
 
         if (before) {
@@ -41,7 +41,7 @@ class BranchMessagesTest {
             messages.onVanished(delivery.range());
         }
 
-        assertThat(copy.state).isEqualTo(Unsettled.State.HELD);
+        assertThat(copy.state).isEqualTo(UnsettledMessage.State.HELD);
         assertThat(messages.lostCount()).isZero();
     }
 }

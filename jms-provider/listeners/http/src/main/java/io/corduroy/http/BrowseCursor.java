@@ -1,6 +1,6 @@
 package io.corduroy.http;
 
-import io.corduroy.broker.state.Footprint;
+import io.corduroy.broker.state.HeapFootprint;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.ConsumerSpec;
 import io.corduroy.client.engine.Delivery;
@@ -42,7 +42,7 @@ final class BrowseCursor implements AutoCloseable {
 
     private final BlockingClient client;
     private final Query query;
-    private final Optional<ShareBrowsers> newestFirst;
+    private final Optional<QueuePartitionBrowsers> newestFirst;
     private volatile Optional<Delivery> next = Optional.empty();
     private boolean open;
     private boolean atEnd;
@@ -53,13 +53,13 @@ final class BrowseCursor implements AutoCloseable {
         this.client = client;
         this.query = query;
         this.newestFirst = query.options().browsesNewestFirst()
-                ? Optional.of(new ShareBrowsers(client, query, maxBytes))
+                ? Optional.of(new QueuePartitionBrowsers(client, query, maxBytes))
                 : Optional.empty();
     }
 
     List<Map<String, Object>> read(long count) {
         if (!open) {
-            newestFirst.ifPresentOrElse(ShareBrowsers::open, this::openBrowser);
+            newestFirst.ifPresentOrElse(QueuePartitionBrowsers::open, this::openBrowser);
             open = true;
         }
         long deadlineNs = System.nanoTime() + PAGE_NS;
@@ -84,9 +84,9 @@ final class BrowseCursor implements AutoCloseable {
     /** What it has read ahead, and its selector. Any thread. */
     long heldBytes() {
         return client.bufferedBytes()
-                + newestFirst.map(ShareBrowsers::heldBytes).orElse(0L)
+                + newestFirst.map(QueuePartitionBrowsers::heldBytes).orElse(0L)
                 + next.map(Delivery::sizeBytes).orElse(0)
-                + Footprint.selectorBytes(query.selector());
+                + HeapFootprint.selectorBytes(query.selector());
     }
 
     boolean isAtEnd() {
@@ -160,11 +160,11 @@ final class BrowseCursor implements AutoCloseable {
     private Optional<ByteBuffer> bodyStart(Delivery delivery) {
         try {
             ByteBuffer start = ByteBuffer.allocate((int) Math.min(delivery.bodyBytes(), START_BYTES));
-            for (int i = 0; i < delivery.pieces() && start.hasRemaining(); i++) {
+            for (int i = 0; i < delivery.chunks() && start.hasRemaining(); i++) {
                 int index = i;
                 ByteBuffer chunk = PendingResult.call(
                         client,
-                        (engine, done) -> engine.fetchPiece(
+                        (engine, done) -> engine.fetchChunk(
                                 delivery.consumerId(), delivery.lane(), delivery.sequence(), index, done));
                 start.put(chunk.slice(chunk.position(), Math.min(chunk.remaining(), start.remaining())));
             }

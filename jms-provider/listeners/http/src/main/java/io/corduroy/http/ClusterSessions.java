@@ -20,10 +20,10 @@ final class ClusterSessions {
     private static final String CHECK = "query.session-check";
     private static final String CLOSE = "query.session-close";
 
-    private final Logins logins;
+    private final RequestAuthenticator logins;
     private final NodeQueries nodes;
 
-    ClusterSessions(Logins logins, NodeQueries nodes) {
+    ClusterSessions(RequestAuthenticator logins, NodeQueries nodes) {
         this.logins = logins;
         this.nodes = nodes;
         nodes.register(CHECK, query -> check(query.getOrDefault("token", "")));
@@ -39,7 +39,8 @@ final class ClusterSessions {
             return logins.authenticate(request);
         }
         logins.requireEnabled(request);
-        return ask(owner.getAsInt(), CHECK, request, Logins.ended()).thenApply(ClusterSessions::identityOf);
+        return ask(owner.getAsInt(), CHECK, request, RequestAuthenticator.ended())
+                .thenApply(ClusterSessions::identityOf);
     }
 
     CompletableFuture<?> close(Request request) {
@@ -56,7 +57,7 @@ final class ClusterSessions {
             int owner, String query, Request request, ApiException ifOffline) {
         return nodes.nodes()
                 .thenCompose(online -> online.getOrDefault(owner, false)
-                        ? nodes.ask(owner, query, Map.of("token", Logins.token(request)))
+                        ? nodes.ask(owner, query, Map.of("token", RequestAuthenticator.token(request)))
                         : CompletableFuture.failedFuture(ifOffline))
                 .exceptionally(failure -> {
                     throw causeOf(failure) instanceof ApiException known ? known : unavailable(owner);
@@ -84,7 +85,7 @@ final class ClusterSessions {
     private static Identity identityOf(List<Map<String, String>> rows) {
         String user = rows.isEmpty() ? "" : rows.get(0).getOrDefault("user", "");
         if (user.isEmpty()) {
-            throw Logins.ended();
+            throw RequestAuthenticator.ended();
         }
         return new Identity(
                 user,

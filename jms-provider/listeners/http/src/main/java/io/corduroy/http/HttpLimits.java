@@ -2,7 +2,7 @@ package io.corduroy.http;
 
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.heap.Heap;
-import io.corduroy.server.heap.Share;
+import io.corduroy.server.heap.HeapLimit;
 
 /**
  * What the HTTP API may use of a heap.
@@ -19,8 +19,8 @@ record HttpLimits(long bufferBytes, long cursorBytes, int threads) {
     static HttpLimits of(NodeConfig config) {
         Heap heap = Heap.of(config);
         return new HttpLimits(
-                Math.min(1 << 30, Math.max(MIN_BYTES, heap.bytes(Share.HTTP_BUFFERS))),
-                Math.max(MIN_BYTES, heap.bytes(Share.HTTP_CURSORS)),
-                Math.min(16, heap.count(Share.HTTP_THREADS, 2)));
+                Math.min(1 << 30, Math.max(MIN_BYTES, heap.bytes(HeapLimit.HTTP_BUFFERS))),
+                Math.max(MIN_BYTES, heap.bytes(HeapLimit.HTTP_CURSORS)),
+                Math.min(16, heap.count(HeapLimit.HTTP_THREADS, 2)));
     }
 }

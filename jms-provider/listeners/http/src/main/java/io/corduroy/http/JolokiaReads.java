@@ -37,7 +37,7 @@ final class JolokiaReads {
     private final Caller caller;
     private int patternsLeft = MAX_PATTERNS;
     private int queuesLeft = MAX_QUEUES;
-    private int detailsLeft = Commands.MAX_DETAILED_ROWS;
+    private int detailsLeft = VerbExecutor.MAX_DETAILED_ROWS;
     private long charactersLeft;
 
     /** Later reads fail with it, instead of each waiting for a leader. */
@@ -188,7 +188,7 @@ final class JolokiaReads {
         }
         require(
                 rows.size() <= detailsLeft,
-                "a request reads the counters of at most " + Commands.MAX_DETAILED_ROWS + " queues");
+                "a request reads the counters of at most " + VerbExecutor.MAX_DETAILED_ROWS + " queues");
         detailsLeft -= rows.size();
         return depths.commands().withDetails(caller, AdminVerb.QUEUE_STAT, rows).stream()
                 .filter(row -> row.keySet().containsAll(columns)) // unless it was just deleted

@@ -93,7 +93,7 @@ record JolokiaRequest(
                 search,
                 nameOf(request),
                 attributes.stream()
-                        .map(each -> Fields.scalar("attribute", each))
+                        .map(each -> RequestFields.scalar("attribute", each))
                         .toList(),
                 attribute instanceof String,
                 "true".equals(String.valueOf(options.get("ignoreErrors"))),

@@ -6,7 +6,7 @@ import io.corduroy.protocol.AccessTokens;
 import io.corduroy.server.HttpService;
 import io.corduroy.server.config.HttpSettings;
 import io.corduroy.server.config.ListenAddress;
-import io.corduroy.server.link.DescriptorShares;
+import io.corduroy.server.link.DescriptorLimits;
 import io.corduroy.transport.Listener;
 import io.corduroy.transport.tls.ReloadingTls;
 import java.io.IOException;
@@ -33,8 +33,8 @@ public final class ManagementHttp implements HttpService {
                 ? Optional.of(ReloadingTls.listening(context.tls().get()))
                 : Optional.empty();
         boolean loopback = socket.getAddress().isLoopbackAddress();
-        if (!loopback && !context.authenticator().vouches()) {
-            LOG.warn(Logins.DISABLED);
+        if (!loopback && !context.authenticator().verifiesUsers()) {
+            LOG.warn(RequestAuthenticator.DISABLED);
         } else if (!loopback && tls.isEmpty()) {
             LOG.warn(
                     "passwords sent to http.address {} are not encrypted; set tls.enabled, and leave http.tls at auto",
@@ -42,12 +42,14 @@ public final class ManagementHttp implements HttpService {
         }
         HttpRefusals refusals = new HttpRefusals();
         Router router = new Router(
-                context, new Logins(context.config(), context.authenticator(), loopback, System::nanoTime), refusals);
+                context,
+                new RequestAuthenticator(context.config(), context.authenticator(), loopback, System::nanoTime),
+                refusals);
         int tokenBytes = context.authenticator().acceptsTokens() ? AccessTokens.MAX_BYTES : 0;
         HttpServer server = new HttpServer(
                 socket,
                 tls,
-                DescriptorShares.ofProcess().serviceSockets(),
+                DescriptorLimits.ofProcess().serviceSockets(),
                 HttpLimits.of(context.config()).bufferBytes(),
                 tokenBytes,
                 refusals,

@@ -19,7 +19,7 @@ final class MessageBodyInput extends InputStream {
     MessageBodyInput(BlockingClient client, Delivery delivery, ByteBuffer inline) {
         this.client = client;
         this.delivery = delivery;
-        this.chunk = delivery.pieces() == 0 ? inline.duplicate() : ByteBuffer.allocate(0);
+        this.chunk = delivery.chunks() == 0 ? inline.duplicate() : ByteBuffer.allocate(0);
     }
 
     @Override
@@ -41,11 +41,11 @@ final class MessageBodyInput extends InputStream {
     }
 
     private boolean hasMore() {
-        while (!chunk.hasRemaining() && fetched < delivery.pieces()) {
+        while (!chunk.hasRemaining() && fetched < delivery.chunks()) {
             int index = fetched++;
             chunk = PendingResult.call(
                     client,
-                    (engine, done) -> engine.fetchPiece(
+                    (engine, done) -> engine.fetchChunk(
                             delivery.consumerId(), delivery.lane(), delivery.sequence(), index, done));
         }
         return chunk.hasRemaining();

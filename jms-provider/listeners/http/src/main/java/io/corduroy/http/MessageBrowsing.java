@@ -4,7 +4,7 @@ import io.corduroy.broker.access.Right;
 import io.corduroy.client.engine.routing.ForeignSelector;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
-import io.corduroy.protocol.ShareLayout;
+import io.corduroy.protocol.QueueLayout;
 import io.corduroy.protocol.consumer.ConsumerOptions;
 import io.corduroy.protocol.stream.StreamStart;
 import io.corduroy.server.HttpService;
@@ -21,18 +21,20 @@ import java.util.concurrent.TimeUnit;
 
 /** Pages through a backlog. The browser stays open between pages, so every page costs the same. */
 final class MessageBrowsing implements AutoCloseable {
-    static final List<Fields.Field> FIELDS = List.of(
-            new Fields.Field("name", "string", "Name of the queue or topic."),
-            new Fields.Field("kind", "string", "queue (default) or topic."),
-            new Fields.Field("selector", "string", "Only messages that match this JMS selector."),
-            new Fields.Field("retained", "boolean", "Include in-flight and retained messages. Always so for a topic."),
-            new Fields.Field(
+    static final List<RequestFields.Field> FIELDS = List.of(
+            new RequestFields.Field("name", "string", "Name of the queue or topic."),
+            new RequestFields.Field("kind", "string", "queue (default) or topic."),
+            new RequestFields.Field("selector", "string", "Only messages that match this JMS selector."),
+            new RequestFields.Field(
+                    "retained", "boolean", "Include in-flight and retained messages. Always so for a topic."),
+            new RequestFields.Field(
                     "delayed", "boolean", "Only a queue's delayed messages, by due time within each queue partition."),
-            new Fields.Field("newest-first", "boolean", "Start with the newest message, whatever its priority."),
-            new Fields.Field("from", "string", "Read a stream from " + StreamStart.ALLOWED + "."),
-            new Fields.Field("stream-partition", "integer", "Read only this partition of a stream, counted from 0."),
-            new Fields.Field("count", "integer", "Maximum number of messages, up to 100. Default: 25."),
-            new Fields.Field(
+            new RequestFields.Field("newest-first", "boolean", "Start with the newest message, whatever its priority."),
+            new RequestFields.Field("from", "string", "Read a stream from " + StreamStart.ALLOWED + "."),
+            new RequestFields.Field(
+                    "stream-partition", "integer", "Read only this partition of a stream, counted from 0."),
+            new RequestFields.Field("count", "integer", "Maximum number of messages, up to 100. Default: 25."),
+            new RequestFields.Field(
                     "cursor",
                     "string",
                     "From the previous page, with the same arguments. Valid once, on this node, for five minutes."));
@@ -51,9 +53,9 @@ final class MessageBrowsing implements AutoCloseable {
     }
 
     Map<String, Object> page(Caller caller, Map<String, ?> body) {
-        Fields fields = new Fields(body, FIELDS);
+        RequestFields fields = new RequestFields(body, FIELDS);
         DestinationName destination = fields.destination();
-        new Commands(context.node().administration())
+        new VerbExecutor(context.node().administration())
                 .authorize(caller, "message.browse", user -> user.denial(Right.BROWSE, destination));
         String selector = fields.text("selector").orElse("");
         ForeignSelector.problemOf(selector).ifPresent(problem -> {
@@ -92,7 +94,7 @@ final class MessageBrowsing implements AutoCloseable {
         return new BrowseCursor(client, query, maxBytes);
     }
 
-    private static ConsumerOptions optionsOf(Fields fields) {
+    private static ConsumerOptions optionsOf(RequestFields fields) {
         ConsumerOptions options =
                 fields.chooses("newest-first", "false", "true") ? newestFirst(fields) : streamOptions(fields);
         if (!fields.chooses("delayed", "false", "true")) {
@@ -105,7 +107,7 @@ final class MessageBrowsing implements AutoCloseable {
         return options.withBrowsesDelayed();
     }
 
-    private static ConsumerOptions newestFirst(Fields fields) {
+    private static ConsumerOptions newestFirst(RequestFields fields) {
         if (fields.text("from").isPresent()) {
             throw ApiException.invalid("\"newest-first\" starts at the end; omit \"from\"");
         }
@@ -113,10 +115,10 @@ final class MessageBrowsing implements AutoCloseable {
         return streamOptions(fields).streamPartition().isEmpty()
                 ? options
                 : options.withBrowsedPartition(
-                        (int) fields.number("stream-partition", 0, ShareLayout.MAX_SHARES - 1, 0));
+                        (int) fields.number("stream-partition", 0, QueueLayout.MAX_QUEUE_PARTITIONS - 1, 0));
     }
 
-    private static ConsumerOptions streamOptions(Fields fields) {
+    private static ConsumerOptions streamOptions(RequestFields fields) {
         Optional<String> partition = fields.text("stream-partition");
         if (fields.text("from").isEmpty() && partition.isEmpty()) {
             return ConsumerOptions.NONE;

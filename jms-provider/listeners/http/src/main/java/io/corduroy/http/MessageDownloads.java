@@ -33,11 +33,11 @@ import java.util.concurrent.TimeUnit;
 
 /** Streams the whole body of a browsed message. It is found by its address, so neither backlog nor size affects the memory needed. */
 final class MessageDownloads {
-    static final List<Fields.Field> FIELDS = List.of(
-            new Fields.Field("name", "string", "Name of the queue or topic."),
-            new Fields.Field("kind", "string", "queue (default) or topic."),
-            new Fields.Field("id", "string", "From the message's row in a browse response."),
-            new Fields.Field("address", "string", "From the same row."));
+    static final List<RequestFields.Field> FIELDS = List.of(
+            new RequestFields.Field("name", "string", "Name of the queue or topic."),
+            new RequestFields.Field("kind", "string", "queue (default) or topic."),
+            new RequestFields.Field("id", "string", "From the message's row in a browse response."),
+            new RequestFields.Field("address", "string", "From the same row."));
     private static final Set<BodyType> TYPES = Set.of(BodyType.TEXT, BodyType.BYTES, BodyType.OBJECT);
     private static final int PART_BYTES = 64 << 10;
     private static final long FIND_MS = 30_000;
@@ -55,9 +55,9 @@ final class MessageDownloads {
     }
 
     Response start(Caller caller, Map<String, ?> body) {
-        Fields fields = new Fields(body, FIELDS);
+        RequestFields fields = new RequestFields(body, FIELDS);
         DestinationName destination = fields.destination();
-        new Commands(context.node().administration())
+        new VerbExecutor(context.node().administration())
                 .authorize(caller, "message.download", user -> user.denial(Right.BROWSE, destination));
         String id = fields.text("id").orElse("");
         MessageAddress address = fields.text("address")
@@ -66,7 +66,7 @@ final class MessageDownloads {
                 .orElseThrow(() ->
                         ApiException.invalid("\"id\" and \"address\" must be those of a row from message/browse"));
         ConsumerOptions options = ConsumerOptions.NONE
-                .withBrowsedPartition(address.share())
+                .withBrowsedPartition(address.queuePartition())
                 .withBrowsedMessage(address.lane() + ":" + address.sequence());
         BlockingClient client = context.clients().get();
         if (!slots.tryAcquire()) {
@@ -89,8 +89,8 @@ final class MessageDownloads {
 
     /** The ID is compared, because a queue that was deleted and created again uses the same addresses. */
     private Delivery find(BlockingClient client, BrowseCursor.Query query, String id) {
-        ShareBrowsers browser =
-                new ShareBrowsers(client, query, HttpLimits.of(context.config()).cursorBytes());
+        QueuePartitionBrowsers browser = new QueuePartitionBrowsers(
+                client, query, HttpLimits.of(context.config()).cursorBytes());
         browser.open();
         try {
             BlockingClient.Event event = browser.poll(FIND_MS)

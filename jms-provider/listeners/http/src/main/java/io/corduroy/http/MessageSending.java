@@ -30,22 +30,22 @@ import java.util.concurrent.TimeUnit;
 
 /** Sends one message for an HTTP user and waits until it is confirmed. */
 final class MessageSending {
-    static final List<Fields.Field> FIELDS = List.of(
-            new Fields.Field("name", "string", "Name of the queue or topic."),
-            new Fields.Field("kind", "string", "queue (default) or topic."),
-            new Fields.Field("text", "string", "Body of a TextMessage."),
-            new Fields.Field(
+    static final List<RequestFields.Field> FIELDS = List.of(
+            new RequestFields.Field("name", "string", "Name of the queue or topic."),
+            new RequestFields.Field("kind", "string", "queue (default) or topic."),
+            new RequestFields.Field("text", "string", "Body of a TextMessage."),
+            new RequestFields.Field(
                     "properties",
                     "object",
                     "JSON object of strings, numbers and booleans, such as {\"region\": \"EU\"}."),
-            new Fields.Field("base64", "string", "Body of a BytesMessage, instead of text."),
-            new Fields.Field("correlation-id", "string", "JMSCorrelationID."),
-            new Fields.Field("type", "string", "JMSType."),
-            new Fields.Field("group", "string", "JMSXGroupID."),
-            new Fields.Field("priority", "integer", "0 to 9. Default: 4."),
-            new Fields.Field("non-persistent", "boolean", "The message does not survive a restart."),
-            new Fields.Field("ttl-ms", "integer", "Time to live in milliseconds. Default: unlimited."),
-            new Fields.Field("delay-ms", "integer", "Delivery delay in milliseconds."));
+            new RequestFields.Field("base64", "string", "Body of a BytesMessage, instead of text."),
+            new RequestFields.Field("correlation-id", "string", "JMSCorrelationID."),
+            new RequestFields.Field("type", "string", "JMSType."),
+            new RequestFields.Field("group", "string", "JMSXGroupID."),
+            new RequestFields.Field("priority", "integer", "0 to 9. Default: 4."),
+            new RequestFields.Field("non-persistent", "boolean", "The message does not survive a restart."),
+            new RequestFields.Field("ttl-ms", "integer", "Time to live in milliseconds. Default: unlimited."),
+            new RequestFields.Field("delay-ms", "integer", "Delivery delay in milliseconds."));
     private static final int SESSION = 1;
     private static final int SEQUENCE = 1;
     private static final long MAX_TIME_MS = TimeUnit.DAYS.toMillis(36_500);
@@ -58,9 +58,9 @@ final class MessageSending {
     }
 
     Map<String, Object> send(Caller caller, Map<String, ?> body) {
-        Fields fields = new Fields(body, FIELDS);
+        RequestFields fields = new RequestFields(body, FIELDS);
         DestinationName destination = fields.destination();
-        Permissions permissions = new Commands(context.node().administration())
+        Permissions permissions = new VerbExecutor(context.node().administration())
                 .authorize(caller, "message.send", user -> user.denial(Right.SEND, destination));
         rates.admit(caller.user(), permissions.maxRate(), System.nanoTime());
         ByteBuffer message = encode(caller, fields);
@@ -94,7 +94,7 @@ final class MessageSending {
         }
     }
 
-    private ByteBuffer encode(Caller caller, Fields fields) {
+    private ByteBuffer encode(Caller caller, RequestFields fields) {
         if (fields.text("text").isPresent() && fields.text("base64").isPresent()) {
             throw ApiException.invalid("give either \"text\" or \"base64\"");
         }
@@ -129,7 +129,7 @@ final class MessageSending {
      * added to the time to live, whose limit is therefore doubled.
      */
     private record Schedule(long timeToLiveMs, long delayMs) {
-        static Schedule of(Fields fields, long nowMs) {
+        static Schedule of(RequestFields fields, long nowMs) {
             Map<?, ?> properties = fields.object("properties");
             long timeToLiveMs = fields.number("ttl-ms", 0, MAX_TIME_MS, 0);
             long delayMs = fields.number("delay-ms", 0, MAX_TIME_MS, 0);

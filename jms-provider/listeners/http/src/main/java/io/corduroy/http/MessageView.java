@@ -27,33 +27,33 @@ import org.jspecify.annotations.Nullable;
 
 /** A browsed message as JSON. Objects are never deserialized, and only the start of a body is decompressed. */
 final class MessageView {
-    static final List<Fields.Field> FIELDS = List.of(
-            new Fields.Field("id", "string", "JMSMessageID."),
-            new Fields.Field(
+    static final List<RequestFields.Field> FIELDS = List.of(
+            new RequestFields.Field("id", "string", "JMSMessageID."),
+            new RequestFields.Field(
                     "address", "string", "Names this message, for message/download and the argument messages. Opaque."),
-            new Fields.Field("timestamp", "string", "JMSTimestamp in ISO 8601."),
-            new Fields.Field("expires", "string", "JMSExpiration in ISO 8601."),
-            new Fields.Field("due", "string", "When a delayed message is due, in ISO 8601."),
-            new Fields.Field("priority", "integer", "JMSPriority."),
-            new Fields.Field("persistent", "boolean", "JMSDeliveryMode."),
-            new Fields.Field("deliveries", "integer", "JMSXDeliveryCount of the next delivery."),
-            new Fields.Field("partition", "integer", "Log partition that holds it."),
-            new Fields.Field("stream-partition", "integer", "Partition of the stream, counted from 0."),
-            new Fields.Field("offset", "integer", "Offset in the stream partition."),
-            new Fields.Field("origin", "string", "Destination that it was moved from."),
-            new Fields.Field("reason", "string", "Why it was moved."),
-            new Fields.Field("correlation-id", "string", "JMSCorrelationID."),
-            new Fields.Field("reply-to", "string", "JMSReplyTo."),
-            new Fields.Field("type", "string", "JMSType."),
-            new Fields.Field("group", "string", "JMSXGroupID."),
-            new Fields.Field("properties", "array", "Properties with their Java types; at most 1000."),
-            new Fields.Field("properties-omitted", "integer", "How many further properties there are, if any."),
-            new Fields.Field("body-type", "string", "none, text, bytes, map, stream or object."),
-            new Fields.Field("body-bytes", "integer", "Stored size of the body."),
-            new Fields.Field("truncated", "boolean", "Only the start of the body is shown, at most 64 KiB."),
-            new Fields.Field("text", "string", "A text body, or a map or stream with one entry per line."),
-            new Fields.Field("base64", "string", "Any other body."),
-            new Fields.Field("error", "string", "Why the message cannot be decoded."));
+            new RequestFields.Field("timestamp", "string", "JMSTimestamp in ISO 8601."),
+            new RequestFields.Field("expires", "string", "JMSExpiration in ISO 8601."),
+            new RequestFields.Field("due", "string", "When a delayed message is due, in ISO 8601."),
+            new RequestFields.Field("priority", "integer", "JMSPriority."),
+            new RequestFields.Field("persistent", "boolean", "JMSDeliveryMode."),
+            new RequestFields.Field("deliveries", "integer", "JMSXDeliveryCount of the next delivery."),
+            new RequestFields.Field("partition", "integer", "Log partition that holds it."),
+            new RequestFields.Field("stream-partition", "integer", "Partition of the stream, counted from 0."),
+            new RequestFields.Field("offset", "integer", "Offset in the stream partition."),
+            new RequestFields.Field("origin", "string", "Destination that it was moved from."),
+            new RequestFields.Field("reason", "string", "Why it was moved."),
+            new RequestFields.Field("correlation-id", "string", "JMSCorrelationID."),
+            new RequestFields.Field("reply-to", "string", "JMSReplyTo."),
+            new RequestFields.Field("type", "string", "JMSType."),
+            new RequestFields.Field("group", "string", "JMSXGroupID."),
+            new RequestFields.Field("properties", "array", "Properties with their Java types; at most 1000."),
+            new RequestFields.Field("properties-omitted", "integer", "How many further properties there are, if any."),
+            new RequestFields.Field("body-type", "string", "none, text, bytes, map, stream or object."),
+            new RequestFields.Field("body-bytes", "integer", "Stored size of the body."),
+            new RequestFields.Field("truncated", "boolean", "Only the start of the body is shown, at most 64 KiB."),
+            new RequestFields.Field("text", "string", "A text body, or a map or stream with one entry per line."),
+            new RequestFields.Field("base64", "string", "Any other body."),
+            new RequestFields.Field("error", "string", "Why the message cannot be decoded."));
     private static final int MAX_BODY_BYTES = 64 << 10;
     private static final int MAX_PROPERTIES = 1_000;
 
@@ -121,7 +121,7 @@ final class MessageView {
             addBody(
                     row,
                     message,
-                    delivery.pieces() == 0 ? message.body() : bodyStart,
+                    delivery.chunks() == 0 ? message.body() : bodyStart,
                     bodyStart.remaining() < delivery.bodyBytes());
         } catch (MalformedMessageException | IOException | JMSException e) {
             row.put("error", String.valueOf(e.getMessage()));

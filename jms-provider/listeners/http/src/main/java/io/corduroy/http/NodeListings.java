@@ -13,21 +13,22 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /** Lists what belongs to nodes and not to partitions: their disks and memory. */
-record NodeListings(HttpService.Context context, Commands commands) {
-    static final List<Fields.Field> RESOURCE_COLUMNS = List.of(
-            new Fields.Field("node", "string", "Node ID."),
-            new Fields.Field("disk-free-bytes", "string", "Free space on the file system of the data directory."),
-            new Fields.Field("disk-total-bytes", "string", "Size of that file system."),
-            new Fields.Field("heap-used-bytes", "string", "Heap in use, including garbage."),
-            new Fields.Field("heap-max-bytes", "string", "Maximum heap."),
-            new Fields.Field("direct-bytes", "string", "Direct buffers, which are outside the heap."),
-            new Fields.Field("detail", "string", "Why a node has no metrics."));
+record NodeListings(HttpService.Context context, VerbExecutor commands) {
+    static final List<RequestFields.Field> RESOURCE_COLUMNS = List.of(
+            new RequestFields.Field("node", "string", "Node ID."),
+            new RequestFields.Field(
+                    "disk-free-bytes", "string", "Free space on the file system of the data directory."),
+            new RequestFields.Field("disk-total-bytes", "string", "Size of that file system."),
+            new RequestFields.Field("heap-used-bytes", "string", "Heap in use, including garbage."),
+            new RequestFields.Field("heap-max-bytes", "string", "Maximum heap."),
+            new RequestFields.Field("direct-bytes", "string", "Direct buffers, which are outside the heap."),
+            new RequestFields.Field("detail", "string", "Why a node has no metrics."));
 
     private static final long TIMEOUT_S = 10;
 
     /** A row per node. One that does not respond leaves the others' rows intact. */
     Map<String, Object> resources(Caller caller, Map<String, ?> body) {
-        new Fields(body, List.of());
+        new RequestFields(body, List.of());
         commands.authorizeLocalRead(caller, "node.resources", user -> user.denial(Right.MONITOR));
         NodeQueries queries = context.node().administration().nodeQueries();
         Map<Integer, Boolean> online = queries.nodes()

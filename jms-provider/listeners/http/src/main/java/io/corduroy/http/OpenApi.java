@@ -22,7 +22,7 @@ final class OpenApi {
     static Map<String, Object> describe() {
         Map<String, Object> paths = new LinkedHashMap<>();
         for (AdminVerb verb : AdminVerb.values()) {
-            add(paths, verb.key(), verb.description(), arguments(verb), Commands.queryFields(verb), rows(verb));
+            add(paths, verb.key(), verb.description(), arguments(verb), VerbExecutor.queryFields(verb), rows(verb));
         }
         add(
                 paths,
@@ -80,7 +80,7 @@ final class OpenApi {
         add(paths, "session.close", "Invalidate the bearer token.", objectOf(), List.of(), objectOf());
         Map<String, Object> count = Map.of("type", "integer");
         paths.put(
-                Routes.QUEUE_DEPTH,
+                HttpRouter.QUEUE_DEPTH,
                 Map.of(
                         "get",
                         operation(
@@ -124,14 +124,15 @@ final class OpenApi {
             String key,
             String summary,
             Object body,
-            List<Fields.Field> query,
+            List<RequestFields.Field> query,
             Object result) {
         Map<String, Object> operation = operation(key, summary, query, result);
         operation.put("requestBody", Json.object("required", true, "content", content(body)));
         paths.put(Router.API + key.replace('.', '/'), Map.of("post", operation));
     }
 
-    private static Map<String, Object> operation(String key, String summary, List<Fields.Field> query, Object result) {
+    private static Map<String, Object> operation(
+            String key, String summary, List<RequestFields.Field> query, Object result) {
         List<?> parameters = query.stream()
                 .map(field -> Json.object(
                         "name",
@@ -163,13 +164,13 @@ final class OpenApi {
     }
 
     private static Map<String, Object> arguments(AdminVerb verb) {
-        List<Fields.Field> fields = new ArrayList<>();
+        List<RequestFields.Field> fields = new ArrayList<>();
         Stream.concat(verb.required().stream(), verb.optional().stream())
                 .forEach(each -> fields.add(
-                        new Fields.Field(each.key(), each.isFlag() ? "boolean" : "string", each.description())));
+                        new RequestFields.Field(each.key(), each.isFlag() ? "boolean" : "string", each.description())));
         if (verb.takesSettings()) {
             for (DestinationSetting each : DestinationSetting.values()) {
-                fields.add(new Fields.Field(
+                fields.add(new RequestFields.Field(
                         each.key(), "string", each.description() + " Allowed: " + each.allowed() + "."));
             }
         }
@@ -180,21 +181,21 @@ final class OpenApi {
         Map<String, String> descriptions = new HashMap<>();
         Stream.of(DestinationSetting.values()).forEach(each -> descriptions.put(each.key(), each.description()));
         Stream.of(AdminColumn.values()).forEach(each -> descriptions.put(each.key(), each.description()));
-        List<Fields.Field> columns = verb.columns().stream()
-                .map(key -> new Fields.Field(key, "string", descriptions.getOrDefault(key, "")))
+        List<RequestFields.Field> columns = verb.columns().stream()
+                .map(key -> new RequestFields.Field(key, "string", descriptions.getOrDefault(key, "")))
                 .toList();
         Map<String, Object> members = membersOfRows(columns);
-        if (Commands.mayLeaveDelayed(verb)) {
-            members.put(Commands.DELAYED_LEFT, Map.of("type", "integer"));
+        if (VerbExecutor.mayLeaveDelayed(verb)) {
+            members.put(VerbExecutor.DELAYED_LEFT, Map.of("type", "integer"));
         }
         return Json.object("type", "object", "properties", members);
     }
 
-    private static Map<String, Object> rows(List<Fields.Field> columns) {
+    private static Map<String, Object> rows(List<RequestFields.Field> columns) {
         return Json.object("type", "object", "properties", membersOfRows(columns));
     }
 
-    private static Map<String, Object> membersOfRows(List<Fields.Field> columns) {
+    private static Map<String, Object> membersOfRows(List<RequestFields.Field> columns) {
         return Json.object(
                 "total",
                 Map.of("type", "integer"),
@@ -204,9 +205,9 @@ final class OpenApi {
                 objectOf("age-ms", Map.of("type", "integer"), "message", STRING));
     }
 
-    private static Map<String, Object> schema(List<Fields.Field> fields, List<String> required) {
+    private static Map<String, Object> schema(List<RequestFields.Field> fields, List<String> required) {
         Map<String, Object> properties = new LinkedHashMap<>();
-        for (Fields.Field field : fields) {
+        for (RequestFields.Field field : fields) {
             Map<String, Object> property = field.type().equals("array")
                     ? arrayOf(objectOf("name", STRING, "type", STRING, "value", STRING))
                     : Json.object("type", field.type());

@@ -12,11 +12,12 @@ import java.util.Map;
  * Serves the present depth of queues in the whole cluster, for autoscalers. What cannot be read is an error and never 0, or
  * the scaler would remove every consumer.
  */
-record QueueDepths(Commands commands, long maxBytes) {
-    static final List<Fields.Field> OF_ONE = List.of(new Fields.Field("name", "string", "Name of the queue."));
+record QueueDepths(VerbExecutor commands, long maxBytes) {
+    static final List<RequestFields.Field> OF_ONE =
+            List.of(new RequestFields.Field("name", "string", "Name of the queue."));
 
-    private static final List<Fields.Field> OF_MANY =
-            List.of(new Fields.Field("pattern", "string", "Only names that match, where * matches any characters."));
+    private static final List<RequestFields.Field> OF_MANY = List.of(
+            new RequestFields.Field("pattern", "string", "Only names that match, where * matches any characters."));
 
     private record Gauge(String name, String column, String help) {}
 
@@ -39,7 +40,7 @@ record QueueDepths(Commands commands, long maxBytes) {
 
     Response one(Caller caller, Map<String, String> query) {
         Map<String, String> row =
-                stat(caller, new Fields(query, OF_ONE).destination().name());
+                stat(caller, new RequestFields(query, OF_ONE).destination().name());
         return Json.response(
                 200,
                 Json.object(
@@ -58,12 +59,13 @@ record QueueDepths(Commands commands, long maxBytes) {
     /** The matching queues that the caller may see, without temporary and internal ones. */
     List<Map<String, String>> list(Caller caller, String pattern) {
         return commands.rows(caller, AdminVerb.QUEUE_LIST, Map.of("pattern", pattern)).stream()
-                .filter(row -> "queue".equals(row.get("kind")) && !Commands.isInternal(row.getOrDefault("name", "")))
+                .filter(row ->
+                        "queue".equals(row.get("kind")) && !VerbExecutor.isInternal(row.getOrDefault("name", "")))
                 .toList();
     }
 
     Response prometheus(Caller caller, Map<String, String> query) {
-        String pattern = new Fields(query, OF_MANY).text("pattern").orElse("*");
+        String pattern = new RequestFields(query, OF_MANY).text("pattern").orElse("*");
         List<Map<String, String>> rows = pattern.contains("*") ? list(caller, pattern) : List.of(stat(caller, pattern));
         BodyParts body = new BodyParts();
         long bytes = 0;

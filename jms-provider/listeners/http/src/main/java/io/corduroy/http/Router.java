@@ -10,7 +10,7 @@ import io.corduroy.server.admin.AdminAuthorizer;
 import io.corduroy.server.admin.AdminAuthorizer.Caller;
 import io.corduroy.server.config.HttpSettings;
 import io.corduroy.server.config.Settings;
-import io.corduroy.server.health.Isolation;
+import io.corduroy.server.health.IsolationNotice;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -42,7 +42,7 @@ final class Router implements AutoCloseable {
                     + " base-uri 'none'; form-action 'none'; frame-ancestors 'none'; require-trusted-types-for 'script'";
 
     private final HttpService.Context context;
-    private final Logins logins;
+    private final RequestAuthenticator logins;
     private final HttpRefusals refusals;
     private final ClusterSessions sessions;
     private final RequestGuard guard;
@@ -71,7 +71,7 @@ final class Router implements AutoCloseable {
         Object run(Caller caller, Map<String, ?> body, Map<String, String> query);
     }
 
-    Router(HttpService.Context context, Logins logins, HttpRefusals refusals) {
+    Router(HttpService.Context context, RequestAuthenticator logins, HttpRefusals refusals) {
         this.context = context;
         this.refusals = refusals;
         this.logins = logins;
@@ -84,7 +84,7 @@ final class Router implements AutoCloseable {
         sessions = new ClusterSessions(logins, context.node().administration().nodeQueries());
         guard = new RequestGuard(context.config());
         browsing = new MessageBrowsing(context, limits.cursorBytes());
-        Commands commands = new Commands(context.node().administration());
+        VerbExecutor commands = new VerbExecutor(context.node().administration());
         for (AdminVerb verb : AdminVerb.values()) {
             operations.put(path(verb), (caller, body, query) -> commands.run(caller, verb, body, query));
         }
@@ -102,7 +102,8 @@ final class Router implements AutoCloseable {
                 API + "message/download", (caller, body, query) -> downloads.start(caller, withoutQuery(body, query)));
         history = new TrafficHistory(commands, () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
         operations.put(API + "node/history", (caller, body, query) -> history.read(caller, withoutQuery(body, query)));
-        assert Routes.all().containsAll(operations.keySet()) : "an operation is missing from the OpenAPI description";
+        assert HttpRouter.all().containsAll(operations.keySet())
+                : "an operation is missing from the OpenAPI description";
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // a sample handles its own failures
@@ -128,12 +129,12 @@ final class Router implements AutoCloseable {
 
     private CompletableFuture<Response> route(Request request) {
         String path = request.path();
-        if (path.equals(Routes.LIVE) || path.equals(Routes.READY) || path.equals(Routes.TRAFFIC)) {
+        if (path.equals(HttpRouter.LIVE) || path.equals(HttpRouter.READY) || path.equals(HttpRouter.TRAFFIC)) {
             requireRead(request);
-            Optional<String> problem = path.equals(Routes.LIVE)
+            Optional<String> problem = path.equals(HttpRouter.LIVE)
                     ? context.node().stall()
                     : context.notReady().get();
-            if (path.equals(Routes.TRAFFIC) && context.node().topology().isDrained()) {
+            if (path.equals(HttpRouter.TRAFFIC) && context.node().topology().isDrained()) {
                 problem = Optional.of("this node is drained");
             }
             return CompletableFuture.completedFuture(
@@ -141,12 +142,12 @@ final class Router implements AutoCloseable {
                             .orElseGet(() -> Json.response(200, Json.object("status", "UP"))));
         }
         guard.checkHost(request);
-        if (path.equals(Routes.METRICS)) {
+        if (path.equals(HttpRouter.METRICS)) {
             return checkMetricsAccess(request).thenApplyAsync(allowed -> read(request), publicThread);
         }
-        if (path.equals(Routes.QUEUE_DEPTH) || path.equals(Routes.QUEUE_METRICS)) {
+        if (path.equals(HttpRouter.QUEUE_DEPTH) || path.equals(HttpRouter.QUEUE_METRICS)) {
             requireRead(request);
-            return path.equals(Routes.QUEUE_DEPTH)
+            return path.equals(HttpRouter.QUEUE_DEPTH)
                     ? asCaller(request, depthThreads, caller -> depths.one(caller, request.query()))
                     : asCaller(request, listThreads, caller -> depths.prometheus(caller, request.query()));
         }
@@ -169,7 +170,7 @@ final class Router implements AutoCloseable {
 
     /** Fails with an {@link ApiException} if the request may not read the metrics. */
     private CompletableFuture<?> checkMetricsAccess(Request request) {
-        if (!context.authenticator().vouches()) {
+        if (!context.authenticator().verifiesUsers()) {
             logins.requireCertificate(request);
             return CompletableFuture.completedFuture(true);
         }
@@ -185,7 +186,7 @@ final class Router implements AutoCloseable {
 
     /** A node that is cut off says in each result how old its knowledge is. */
     private Object withAge(Object result) {
-        Optional<Isolation> isolation = context.node().administration().isolation();
+        Optional<IsolationNotice> isolation = context.node().administration().isolation();
         if (isolation.isEmpty() || !(result instanceof Map<?, ?> members)) {
             return result;
         }
@@ -249,7 +250,7 @@ final class Router implements AutoCloseable {
                         "node",
                         context.config().get(Settings.NODE_ID),
                         "authentication",
-                        context.authenticator().vouches(),
+                        context.authenticator().verifiesUsers(),
                         "clustered",
                         context.node().clusterHealth().isPresent()));
     }
@@ -287,8 +288,8 @@ final class Router implements AutoCloseable {
 
     private Response read(Request request) {
         Response response = switch (request.path()) {
-            case Routes.METRICS -> metrics();
-            case Routes.OPEN_API -> Json.response(200, OpenApi.describe());
+            case HttpRouter.METRICS -> metrics();
+            case HttpRouter.OPEN_API -> Json.response(200, OpenApi.describe());
             default ->
                 ConsoleAssets.find(request.path())
                         .orElseThrow(
@@ -329,7 +330,8 @@ final class Router implements AutoCloseable {
     }
 
     private String challenge(Request request) {
-        if (context.authenticator().acceptsTokens() && !Logins.token(request).isEmpty()) {
+        if (context.authenticator().acceptsTokens()
+                && !RequestAuthenticator.token(request).isEmpty()) {
             return "Bearer realm=\"Corduroy\", error=\"invalid_token\""; // RFC 6750, 3.1
         }
         // A Basic challenge would open the browser's password prompt over the console's form.

@@ -19,8 +19,8 @@ import org.slf4j.LoggerFactory;
 
 /** Samples the totals and a bounded number of queues for the console's charts. One thread samples, and any thread reads. */
 final class TrafficHistory {
-    static final List<Fields.Field> FIELDS =
-            List.of(new Fields.Field("queue", "string", "Name of a queue. Default: the totals of the cluster."));
+    static final List<RequestFields.Field> FIELDS =
+            List.of(new RequestFields.Field("queue", "string", "Name of a queue. Default: the totals of the cluster."));
     static final long INTERVAL_MS = 60_000;
     static final int MAX_QUEUES = 100;
 
@@ -30,7 +30,7 @@ final class TrafficHistory {
     /** Like JMX, the sampler reads from within the process. Rights are checked when its samples are read. */
     private static final Caller SAMPLER = new Caller(AdminAuthorizer.Source.JMX, "", "");
 
-    private final Commands commands;
+    private final VerbExecutor commands;
     private final LongSupplier clockMs;
 
     // Guarded by this
@@ -40,14 +40,14 @@ final class TrafficHistory {
 
     private record Candidate(Map<String, String> row, boolean viewed, long peakMessages, long consumers) {}
 
-    TrafficHistory(Commands commands, LongSupplier clockMs) {
+    TrafficHistory(VerbExecutor commands, LongSupplier clockMs) {
         this.commands = commands;
         this.clockMs = clockMs;
     }
 
     /** Needs the same rights as the present values. */
     Map<String, Object> read(Caller caller, Map<String, ?> body) {
-        Optional<String> queue = new Fields(body, FIELDS).text("queue");
+        Optional<String> queue = new RequestFields(body, FIELDS).text("queue");
         try {
             AdminRequest stat = queue.isPresent()
                     ? AdminVerb.QUEUE_STAT.parse(Map.of("name", queue.get()))
@@ -95,7 +95,7 @@ final class TrafficHistory {
     private synchronized List<Map<String, String>> choose(List<Map<String, String>> all) {
         return all.stream()
                 .filter(row -> viewed.contains(nameOf(row))
-                        || ("queue".equals(row.get("kind")) && !Commands.isInternal(nameOf(row))))
+                        || ("queue".equals(row.get("kind")) && !VerbExecutor.isInternal(nameOf(row))))
                 .map(this::candidateOf)
                 .sorted(Comparator.comparing(Candidate::viewed)
                         .thenComparingLong(Candidate::peakMessages)

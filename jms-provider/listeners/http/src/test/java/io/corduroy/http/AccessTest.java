@@ -148,8 +148,9 @@ class AccessTest {
 
     @Test
     void beyondLoopbackNoClientIsAnonymous() {
-        Logins off = new Logins(NodeConfig.defaults(), Authenticator.ANYBODY, false, () -> 0);
-        Logins anonymousAllowed = new Logins(
+        RequestAuthenticator off =
+                new RequestAuthenticator(NodeConfig.defaults(), Authenticator.ANYBODY, false, () -> 0);
+        RequestAuthenticator anonymousAllowed = new RequestAuthenticator(
                 NodeConfig.defaults(),
                 login -> CompletableFuture.completedFuture(Authenticator.Verdict.ACCEPTED),
                 false,
@@ -165,7 +166,7 @@ class AccessTest {
     @Test
     void aSessionEndsOnSignOutWithItsUserAndWhenIdle() {
         AtomicLong nowNs = new AtomicLong();
-        Logins logins = new Logins(
+        RequestAuthenticator logins = new RequestAuthenticator(
                 NodeConfig.defaults(),
                 login -> CompletableFuture.completedFuture(
                         login.user().equals("removed")

@@ -9,7 +9,7 @@ import io.corduroy.log.storage.Storage;
 import io.corduroy.metadata.ClusterImage;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.offline.DirectorySplit;
-import io.corduroy.server.offline.NodeAtRest;
+import io.corduroy.server.offline.OfflineNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,7 +51,7 @@ class ReplacedClusterTest {
     }
 
     private int found(String name, boolean replace) throws IOException {
-        try (NodeAtRest node = NodeAtRest.open(config(name))) {
+        try (OfflineNode node = OfflineNode.open(config(name))) {
             assertThat(node.foundCluster(replace)).isEqualTo(name.equals("backup") && !replace);
             return node.node();
         }
@@ -65,7 +65,7 @@ class ReplacedClusterTest {
     @Test
     void anOldNodeStopsWhenItReachesTheSplitCluster() throws IOException {
         runFormerCluster();
-        try (NodeAtRest node = NodeAtRest.open(config("1"))) {
+        try (OfflineNode node = OfflineNode.open(config("1"))) {
             node.leaveCluster(List.of());
         }
         try (Storage source = FileStorage.open(directory.resolve("1"));
@@ -114,7 +114,7 @@ class ReplacedClusterTest {
     }
 
     private long clusterIdOf(int node) throws IOException {
-        try (NodeAtRest stopped = NodeAtRest.open(config(String.valueOf(node)))) {
+        try (OfflineNode stopped = OfflineNode.open(config(String.valueOf(node)))) {
             stopped.leaveCluster(List.of());
         }
         String text = Files.readString(directory.resolve(node + "/former-cluster"));

@@ -90,7 +90,7 @@ class RestoredUsersTest {
                 addUser(first);
 
                 Caller loggedIn = new Caller(AdminAuthorizer.Source.HTTP, Identity.ANONYMOUS, "");
-                assertThatThrownBy(() -> new Commands(third.node.administration())
+                assertThatThrownBy(() -> new VerbExecutor(third.node.administration())
                                 .rows(loggedIn, AdminVerb.QUEUE_LIST, Map.of()))
                         .hasMessageContaining("login.users");
                 TestNode.await(() -> "the end of the connection", () -> connectionsOf(third) == 0);

@@ -28,7 +28,7 @@ class TrafficHistoryTest {
     void aPastBacklogOrAViewerKeepsAQueueAmongTooMany() throws IOException {
         try (TestNode node = new TestNode();
                 JMSContext jms = node.jms("")) {
-            TrafficHistory history = new TrafficHistory(new Commands(node.node.administration()), () -> 0);
+            TrafficHistory history = new TrafficHistory(new VerbExecutor(node.node.administration()), () -> 0);
             for (int i = 0; i < TrafficHistory.MAX_QUEUES; i++) {
                 jms.createConsumer(jms.createQueue("a" + i));
             }

@@ -123,10 +123,10 @@ class WithoutQuorumTest {
         assertThat(node.ok("node/resources").column("detail")).containsExactly("null", "offline", "offline");
         Stream.of(AdminVerb.values()).filter(AdminVerb::isReadOnly).forEach(verb -> assertResponds(node, verb));
         assertRefused(node.post("message/browse", "name", "orders"));
-        assertRefused(node.get(Routes.QUEUE_DEPTH + "?name=orders"));
-        assertRefused(node.get(Routes.QUEUE_METRICS));
+        assertRefused(node.get(HttpRouter.QUEUE_DEPTH + "?name=orders"));
+        assertRefused(node.get(HttpRouter.QUEUE_METRICS));
         node.node.metrics().sample();
-        assertThat(node.get(Routes.METRICS).text())
+        assertThat(node.get(HttpRouter.METRICS).text())
                 .contains("kind=\"no-quorum\"")
                 .containsPattern("corduroy_node_stale_\\w+ [1-9]");
 

@@ -1,8 +1,8 @@
 package io.corduroy.kafka;
 
 import io.corduroy.kafka.acl.AclApis;
-import io.corduroy.kafka.api.Apis;
-import io.corduroy.kafka.api.Brokers;
+import io.corduroy.kafka.api.ApiTable;
+import io.corduroy.kafka.api.BrokerList;
 import io.corduroy.kafka.data.DataApis;
 import io.corduroy.kafka.group.GroupApis;
 import io.corduroy.kafka.topic.TopicApis;
@@ -14,9 +14,9 @@ final class KafkaApis {
 
     private KafkaApis() {}
 
-    static Apis of(ListenerContext context) {
-        Apis apis = new Apis(context.heap());
-        Brokers brokers = new Brokers(context.advertised());
+    static ApiTable of(ListenerContext context) {
+        ApiTable apis = new ApiTable(context.heap());
+        BrokerList brokers = new BrokerList(context.advertised());
         TopicApis.register(apis, brokers, context);
         DataApis.register(apis, context.config());
         AclApis.register(apis);

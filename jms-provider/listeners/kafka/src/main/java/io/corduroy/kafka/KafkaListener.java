@@ -1,13 +1,13 @@
 package io.corduroy.kafka;
 
-import io.corduroy.kafka.api.Apis;
+import io.corduroy.kafka.api.ApiTable;
 import io.corduroy.kafka.api.MemoryBudget;
 import io.corduroy.kafka.api.RequestMemory;
 import io.corduroy.kafka.wire.KafkaCodec;
 import io.corduroy.kafka.wire.KafkaConnection;
 import io.corduroy.server.config.KafkaSettings;
 import io.corduroy.server.heap.Heap;
-import io.corduroy.server.heap.Share;
+import io.corduroy.server.heap.HeapLimit;
 import io.corduroy.server.listener.ListenerContext;
 import io.corduroy.server.listener.ListenerService;
 import io.corduroy.transport.PortProtocol;
@@ -33,16 +33,16 @@ public final class KafkaListener implements ListenerService {
 
     @Override
     public PortProtocol<?> open(ListenerContext context) throws IOException {
-        Apis apis = KafkaApis.of(context);
+        ApiTable apis = KafkaApis.of(context);
         Heap heap = context.heap();
         MemoryPool pool = context.buffers().pool();
-        MemoryBudget records = new MemoryBudget(pool.open(heap.bytes(Share.KAFKA_RECORDS)));
-        BufferBudget buffers = new BufferBudget(heap.bytes(Share.INPUT), heap.bytes(Share.KAFKA_OUTPUT), pool);
+        MemoryBudget records = new MemoryBudget(pool.open(heap.bytes(HeapLimit.KAFKA_RECORDS)));
+        BufferBudget buffers = new BufferBudget(heap.bytes(HeapLimit.INPUT), heap.bytes(HeapLimit.KAFKA_OUTPUT), pool);
         RequestMemory.Budgets requests = new RequestMemory.Budgets(
                 buffers,
-                new MemoryBudget(pool.open(heap.bytes(Share.KAFKA_RUNNING_REQUESTS))),
-                new MemoryBudget(pool.open(heap.bytes(Share.KAFKA_BATCHES))),
-                new MemoryBudget(pool.open(heap.bytes(Share.KAFKA_ABANDONED))));
+                new MemoryBudget(pool.open(heap.bytes(HeapLimit.KAFKA_RUNNING_REQUESTS))),
+                new MemoryBudget(pool.open(heap.bytes(HeapLimit.KAFKA_BATCHES))),
+                new MemoryBudget(pool.open(heap.bytes(HeapLimit.KAFKA_ABANDONED))));
         RefusalLog refusals = new RefusalLog();
         KafkaCodec codec = new KafkaCodec(Math.toIntExact(context.config().get(KafkaSettings.MAX_REQUEST_SIZE)));
         return new PortProtocol<>(

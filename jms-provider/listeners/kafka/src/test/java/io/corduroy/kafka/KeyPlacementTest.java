@@ -3,8 +3,8 @@ package io.corduroy.kafka;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.ShareLayout;
-import io.corduroy.protocol.Spread;
+import io.corduroy.protocol.PartitionSet;
+import io.corduroy.protocol.QueueLayout;
 import java.nio.charset.StandardCharsets;
 import java.util.Random;
 import org.apache.kafka.clients.producer.internals.BuiltInPartitioner;
@@ -20,9 +20,9 @@ class KeyPlacementTest {
             int[] codePoints =
                     random.ints(1 + i % 17, 32, i % 2 == 0 ? 127 : 0x3000).toArray();
             String key = new String(codePoints, 0, codePoints.length);
-            int count = 1 + random.nextInt(Spread.MOST);
+            int count = 1 + random.nextInt(PartitionSet.MOST);
 
-            assertThat(ShareLayout.shareOfKey(stream, key, count))
+            assertThat(QueueLayout.queuePartitionOfKey(stream, key, count))
                     .as(key)
                     .isEqualTo(BuiltInPartitioner.partitionForKey(key.getBytes(StandardCharsets.UTF_8), count));
         }

@@ -3,17 +3,17 @@ package io.corduroy.openwire;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
 import io.corduroy.client.error.JmsExceptions;
+import io.corduroy.gateway.DeliveryOutcome;
+import io.corduroy.gateway.GatewayTransaction;
 import io.corduroy.gateway.InboundMessage;
-import io.corduroy.gateway.Outcome;
 import io.corduroy.gateway.Receiver;
-import io.corduroy.gateway.Transaction;
-import io.corduroy.gateway.Unsettled;
-import io.corduroy.openwire.message.Destinations;
-import io.corduroy.openwire.message.Messages;
+import io.corduroy.gateway.UnsettledMessage;
+import io.corduroy.openwire.message.OpenWireDestinationConverter;
+import io.corduroy.openwire.message.OpenWireMessageConverter;
 import io.corduroy.openwire.wire.Command;
-import io.corduroy.openwire.wire.Destination;
 import io.corduroy.openwire.wire.Id;
 import io.corduroy.openwire.wire.Negotiation;
+import io.corduroy.openwire.wire.WireDestination;
 import io.corduroy.openwire.wire.WireMessage;
 import io.corduroy.transport.loop.Cancellable;
 import jakarta.jms.JMSException;
@@ -30,11 +30,11 @@ final class OpenWireConsumer implements Receiver.Listener {
     static final long UNREPORTED = Long.MIN_VALUE;
 
     private final Id.ConsumerId id;
-    private final Destination destination;
+    private final WireDestination destination;
     private final boolean browses;
-    private final Replies replies;
-    private final Announcements announcements;
-    private final Dispatches<Unsettled> dispatches;
+    private final OpenWireReplyWriter replies;
+    private final AdvisoryWriter announcements;
+    private final DispatchTracker<UnsettledMessage> dispatches;
     private final LongSupplier sequences;
     private final SeenGroups groups;
     private @Nullable Receiver receiver;
@@ -53,8 +53,8 @@ final class OpenWireConsumer implements Receiver.Listener {
 
     OpenWireConsumer(
             Command.ConsumerInfo info,
-            Replies replies,
-            Announcements announcements,
+            OpenWireReplyWriter replies,
+            AdvisoryWriter announcements,
             boolean settles,
             LongSupplier sequences,
             SeenGroups groups) {
@@ -62,7 +62,7 @@ final class OpenWireConsumer implements Receiver.Listener {
         this.replies = replies;
         this.announcements = announcements;
         this.sequences = sequences;
-        dispatches = new Dispatches<>(settles);
+        dispatches = new DispatchTracker<>(settles);
         id = info.consumerId();
         destination = info.destination();
         browses = info.browser();
@@ -133,11 +133,11 @@ final class OpenWireConsumer implements Receiver.Listener {
     }
 
     @Override
-    public void onMessage(InboundMessage inbound, Unsettled handle) throws JMSException {
+    public void onMessage(InboundMessage inbound, UnsettledMessage handle) throws JMSException {
         long sequence = sequences.getAsLong();
-        WireMessage message = Messages.toWire(
+        WireMessage message = OpenWireMessageConverter.toWire(
                 inbound,
-                Destinations.toWire(inbound.destination()),
+                OpenWireDestinationConverter.toWire(inbound.destination()),
                 sequence,
                 replies.negotiation().version());
         replies.requireFits(new Command.MessageDispatch(id, message.destination(), message, true)); // its largest form
@@ -147,7 +147,7 @@ final class OpenWireConsumer implements Receiver.Listener {
         cancelPull();
         Command dispatch = new Command.MessageDispatch(
                 id, message.destination(), message, dispatches.settles && groups.isFirst(message));
-        Destination replyTo = message.replyTo();
+        WireDestination replyTo = message.replyTo();
         if (replyTo != null && browses) {
             announcements.announce(replyTo);
         } else if (replyTo != null) {
@@ -160,12 +160,12 @@ final class OpenWireConsumer implements Receiver.Listener {
         }
     }
 
-    private void write(Command dispatch, Unsettled handle) {
+    private void write(Command dispatch, UnsettledMessage handle) {
         replies.send(dispatch);
         handle.onSent(!dispatches.settles);
     }
 
-    private void release(Command dispatch, Unsettled handle) {
+    private void release(Command dispatch, UnsettledMessage handle) {
         holding = false;
         write(dispatch, handle);
         replies.link().dispatchRoom().onDispatched();
@@ -177,13 +177,13 @@ final class OpenWireConsumer implements Receiver.Listener {
     }
 
     /** Returns false, without a response, if the acknowledgment does not match the dispatches. */
-    boolean acknowledge(Command.MessageAck sent, @Nullable Transaction transaction, long nowMs) {
+    boolean acknowledge(Command.MessageAck sent, @Nullable GatewayTransaction transaction, long nowMs) {
         Command.MessageAck ack = isOldExpiry(sent, nowMs) ? sent.as(Command.MessageAck.Kind.EXPIRED) : sent;
-        Optional<Dispatches.Meaning<Unsettled>> meant = dispatches.acknowledge(ack, nowMs);
+        Optional<DispatchTracker.Meaning<UnsettledMessage>> meant = dispatches.acknowledge(ack, nowMs);
         meant.ifPresent(meaning -> {
             settle(meaning.named(), ack, transaction);
             if (!meaning.again().isEmpty()) {
-                receiver().settle(meaning.again(), Outcome.RETURNED, Completion.ignored());
+                receiver().settle(meaning.again(), DeliveryOutcome.RETURNED, Completion.ignored());
             }
         });
         if (prefetch > 0) {
@@ -209,7 +209,8 @@ final class OpenWireConsumer implements Receiver.Listener {
         }
     }
 
-    private void settle(List<Unsettled> messages, Command.MessageAck ack, @Nullable Transaction transaction) {
+    private void settle(
+            List<UnsettledMessage> messages, Command.MessageAck ack, @Nullable GatewayTransaction transaction) {
         if (transaction != null) {
             messages.forEach(transaction::accept);
             replies.succeed(ack);
@@ -220,7 +221,9 @@ final class OpenWireConsumer implements Receiver.Listener {
             receiver()
                     .settle(
                             messages,
-                            ack.kind() == Command.MessageAck.Kind.POISON ? Outcome.DEAD : Outcome.ACCEPTED,
+                            ack.kind() == Command.MessageAck.Kind.POISON
+                                    ? DeliveryOutcome.DEAD
+                                    : DeliveryOutcome.ACCEPTED,
                             replies.ifAwaited(ack));
         }
     }
@@ -231,7 +234,7 @@ final class OpenWireConsumer implements Receiver.Listener {
         if (lastDelivered == UNREPORTED) {
             receiver().closeUnreported(dispatches.seen(-1), Completion.ignored());
         } else {
-            receiver().close(dispatches.seen(lastDelivered), Outcome.RETURNED, Completion.ignored());
+            receiver().close(dispatches.seen(lastDelivered), DeliveryOutcome.RETURNED, Completion.ignored());
         }
     }
 

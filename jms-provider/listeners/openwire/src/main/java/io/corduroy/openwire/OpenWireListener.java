@@ -51,7 +51,7 @@ public final class OpenWireListener implements ListenerService {
     public static Function<Link<Command>, LinkHandler<Command>> acceptor(Gateway gateway) {
         Command.WireFormatInfo offer =
                 Negotiation.offer(idleTimeoutMs(gateway), maxFrameBytes(gateway), CorduroyMetaData.product());
-        Siblings siblings = new Siblings();
+        ProcessConnections siblings = new ProcessConnections();
         RefusalLog refusals = new RefusalLog();
         return link -> new OpenWireSocket(gateway, offer, siblings, refusals, link);
     }

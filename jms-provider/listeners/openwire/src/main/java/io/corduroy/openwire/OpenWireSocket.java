@@ -4,10 +4,10 @@ import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
 import io.corduroy.client.engine.Nothing;
 import io.corduroy.client.error.JmsExceptions;
-import io.corduroy.gateway.Credentials;
 import io.corduroy.gateway.Gateway;
 import io.corduroy.gateway.GatewayConnection;
-import io.corduroy.gateway.Login;
+import io.corduroy.gateway.GatewayCredentials;
+import io.corduroy.gateway.LoginRequest;
 import io.corduroy.openwire.wire.Command;
 import io.corduroy.openwire.wire.Id;
 import io.corduroy.openwire.wire.Negotiation;
@@ -31,12 +31,12 @@ final class OpenWireSocket implements LinkHandler<Command>, GatewayConnection.Li
     private final Gateway gateway;
     private final Command.WireFormatInfo offer;
 
-    private final Siblings siblings;
+    private final ProcessConnections siblings;
     private final RefusalLog refusals;
     private final Link<Command> link;
-    private @Nullable Replies replies;
+    private @Nullable OpenWireReplyWriter replies;
     private @Nullable GatewayConnection connection;
-    private @Nullable Commands commands;
+    private @Nullable OpenWireCommandHandler commands;
     private String product = "";
     private boolean dismissed;
     private boolean faultTolerant;
@@ -45,7 +45,11 @@ final class OpenWireSocket implements LinkHandler<Command>, GatewayConnection.Li
     private boolean loggingIn;
 
     OpenWireSocket(
-            Gateway gateway, Command.WireFormatInfo offer, Siblings siblings, RefusalLog refusals, Link<Command> link) {
+            Gateway gateway,
+            Command.WireFormatInfo offer,
+            ProcessConnections siblings,
+            RefusalLog refusals,
+            Link<Command> link) {
         this.gateway = gateway;
         this.offer = offer;
 
@@ -99,8 +103,8 @@ final class OpenWireSocket implements LinkHandler<Command>, GatewayConnection.Li
                 throw new MalformedFrameException("the first frame is not WireFormatInfo");
             }
             Negotiation agreed = Negotiation.of(offer, client);
-            replies = new Replies(link, agreed, offer.maxFrameBytes(), refusals);
-            product = Login.productOf(client.providerName(), client.providerVersion());
+            replies = new OpenWireReplyWriter(link, agreed, offer.maxFrameBytes(), refusals);
+            product = LoginRequest.productOf(client.providerName(), client.providerVersion());
             link.setReadIdle(agreed.readIdleMs());
             if (agreed.writeIdleMs() > 0) {
                 link.lowerWriteIdle(agreed.writeIdleMs());
@@ -111,12 +115,12 @@ final class OpenWireSocket implements LinkHandler<Command>, GatewayConnection.Li
         }
     }
 
-    private void logIn(Command command, Replies client) {
+    private void logIn(Command command, OpenWireReplyWriter client) {
         if (command instanceof Command.Unsupported
                 || (command instanceof Command.ConnectionInfo info && info.network())) {
             refuse(
                     CloseReason.Kind.PROTOCOL_ERROR,
-                    Replies.unsupported("a network of brokers", "use a cluster, or \"corduroy migrate\""));
+                    OpenWireReplyWriter.unsupported("a network of brokers", "use a cluster, or \"corduroy migrate\""));
         } else if (command instanceof Command.ConnectionInfo info && !loggingIn) {
             loggingIn = true;
             link.pauseReading();
@@ -129,9 +133,9 @@ final class OpenWireSocket implements LinkHandler<Command>, GatewayConnection.Li
         }
     }
 
-    private void open(Command.ConnectionInfo info, Replies client) {
-        Login login = new Login(
-                new Credentials(
+    private void open(Command.ConnectionInfo info, OpenWireReplyWriter client) {
+        LoginRequest login = new LoginRequest(
+                new GatewayCredentials(
                         gateway, link, Objects.toString(info.userName(), ""), Objects.toString(info.password(), "")),
                 Objects.toString(info.clientId(), ""),
                 product,
@@ -146,7 +150,7 @@ final class OpenWireSocket implements LinkHandler<Command>, GatewayConnection.Li
                     }
                     loggingIn = false;
                     gateway.awaitedLogins.remove(link);
-                    commands = new Commands(gateway, siblings, opening, client, info);
+                    commands = new OpenWireCommandHandler(gateway, siblings, opening, client, info);
                     link.raiseFrameLimit();
                     client.succeed(info);
                     link.resumeReading();
@@ -197,7 +201,7 @@ final class OpenWireSocket implements LinkHandler<Command>, GatewayConnection.Li
 
     @Override
     public void onFailed(Failure failure) {
-        if (faultTolerant && Replies.isOfConnection(failure)) {
+        if (faultTolerant && OpenWireReplyWriter.isOfConnection(failure)) {
             link.close(failure.text());
         } else {
             refuse(failure.code(), JmsExceptions.of(failure));

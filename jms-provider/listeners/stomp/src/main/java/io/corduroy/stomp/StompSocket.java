@@ -4,10 +4,10 @@ import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
 import io.corduroy.client.engine.Nothing;
 import io.corduroy.client.engine.routing.NameSyntax;
-import io.corduroy.gateway.Credentials;
 import io.corduroy.gateway.Gateway;
 import io.corduroy.gateway.GatewayConnection;
-import io.corduroy.gateway.Login;
+import io.corduroy.gateway.GatewayCredentials;
+import io.corduroy.gateway.LoginRequest;
 import io.corduroy.gateway.StreamSocket;
 import io.corduroy.gateway.websocket.WebSocketLink;
 import io.corduroy.protocol.ErrorCode;
@@ -37,7 +37,7 @@ final class StompSocket extends StreamSocket {
     Version version = Version.V1_0;
 
     private StompParser parser = new StompParser();
-    private @Nullable Commands commands;
+    private @Nullable StompCommandHandler commands;
 
     StompSocket(Gateway gateway, Link<ByteBuffer> link, boolean forcePersistent, int idleTimeoutMs) {
         super(gateway, link);
@@ -117,18 +117,18 @@ final class StompSocket extends StreamSocket {
                     parser.onConnected(agreed, gateway.maxMessageBytes());
                     link.setReadIdle(Math.max(idleTimeoutMs, 2 * readMs));
                     link.lowerWriteIdle(writeMs / 2);
-                    commands = new Commands(this, connection, clientId);
+                    commands = new StompCommandHandler(this, connection, clientId);
                 },
                 this::onFailed);
         withCredentials(
                 frame.text("login"),
                 frame.text("passcode"),
-                credentials -> logIn(new Login(credentials, clientId, "STOMP " + agreed.number), connected));
+                credentials -> logIn(new LoginRequest(credentials, clientId, "STOMP " + agreed.number), connected));
     }
 
     /** CONNECT has no escapes, but Classic decodes them there too, so some clients write them. */
-    private void withCredentials(String user, String password, Consumer<Credentials> next) {
-        Credentials literal = new Credentials(gateway, link, user, password);
+    private void withCredentials(String user, String password, Consumer<GatewayCredentials> next) {
+        GatewayCredentials literal = new GatewayCredentials(gateway, link, user, password);
         String decodedUser = Version.V1_1.unescape(user);
         String decodedPassword = Version.V1_1.unescape(password);
         if (decodedUser.equals(user) && decodedPassword.equals(password)) {
@@ -136,7 +136,7 @@ final class StompSocket extends StreamSocket {
         } else {
             Completion<Boolean> checked = Completion.of(
                     accepted -> next.accept(
-                            accepted ? literal : new Credentials(gateway, link, decodedUser, decodedPassword)),
+                            accepted ? literal : new GatewayCredentials(gateway, link, decodedUser, decodedPassword)),
                     this::onFailed);
             literal.check(holding(checked)::onDone);
         }

@@ -106,7 +106,7 @@ final class ClientFrameReader {
             if (sends.size() == ClientFrame.SendRun.MAX_SENDS || first.sequence() + sends.size() < 0) {
                 throw new MalformedFrameException("the run has more than " + sends.size() + " sends");
             }
-            if (first.pieces() > 0 || first.hasOrigin()) {
+            if (first.chunks() > 0 || first.hasOrigin()) {
                 throw new MalformedFrameException("a send with chunks or an origin cannot begin a run");
             }
             sends.add(new ClientFrame.Send(
@@ -161,7 +161,7 @@ final class ClientFrameReader {
     }
 
     static ClientFrame sendChunk(FieldReader in) throws MalformedFrameException {
-        return new ClientFrame.SendPiece(
+        return new ClientFrame.SendChunk(
                 in.number("partition"),
                 in.longNumber("producer"),
                 in.longNumber("sequence"),
@@ -271,7 +271,7 @@ final class ClientFrameReader {
     }
 
     static ClientFrame fetchChunk(FieldReader in) throws MalformedFrameException {
-        return new ClientFrame.FetchPiece(
+        return new ClientFrame.FetchChunk(
                 in.number("partition"),
                 in.longNumber("requestId"),
                 in.number("consumerId"),

@@ -122,17 +122,17 @@ final class ClientFrameWriter implements ClientFrame.Handler, ClientFrame.Comman
                 .number("timeToLiveMs", command.timeToLiveMs())
                 .number("deliveryDelayMs", command.deliveryDelayMs())
                 .string("groupId", command.groupId(), Limits.TEXT_BYTES)
-                .number("chunks", command.pieces());
+                .number("chunks", command.chunks());
         if (command.hasOrigin()) {
             out.origin(command.origin());
         }
     }
 
     @Override
-    public void onSendPiece(ClientFrame.SendPiece command) {
+    public void onSendChunk(ClientFrame.SendChunk command) {
         out.number("producer", command.producer())
                 .number("sequence", command.sequence())
-                .number("chunk", command.piece())
+                .number("chunk", command.chunk())
                 .bool(command.persistent())
                 .payload(command.bytes());
     }
@@ -274,12 +274,12 @@ final class ClientFrameWriter implements ClientFrame.Handler, ClientFrame.Comman
     }
 
     @Override
-    public void onFetchPiece(ClientFrame.FetchPiece command) {
+    public void onFetchChunk(ClientFrame.FetchChunk command) {
         out.number("requestId", command.requestId())
                 .number("consumerId", command.consumerId())
                 .octet(command.lane())
                 .number("sequence", command.sequence())
-                .number("chunk", command.piece());
+                .number("chunk", command.chunk());
     }
 
     @Override
@@ -305,7 +305,7 @@ final class ClientFrameWriter implements ClientFrame.Handler, ClientFrame.Comman
                 .number("transaction", command.transaction())
                 .number("sends", command.sends())
                 .number("acknowledgments", command.acknowledgments())
-                .number("coordinator", command.decider())
+                .number("coordinator", command.coordinator())
                 .lastPartitions(command.participants());
     }
 

@@ -10,7 +10,7 @@ import io.corduroy.protocol.LogPoint;
 import io.corduroy.protocol.MessageIdentity;
 import io.corduroy.protocol.MetadataImage;
 import io.corduroy.protocol.Origin;
-import io.corduroy.protocol.ShareLayout;
+import io.corduroy.protocol.QueueLayout;
 import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.frame.Row;
 import io.corduroy.protocol.frame.ServerFrame;
@@ -164,7 +164,7 @@ final class FieldReader {
 
     DestinationName destination() throws MalformedFrameException {
         int encoded = octet("kind of destination");
-        int kind = encoded & ~DestinationName.SHARE_FLAG;
+        int kind = encoded & ~DestinationName.QUEUE_PARTITION_FLAG;
         if (kind >= DESTINATION_KINDS.length) {
             throw new MalformedFrameException("kind of destination " + encoded + " is not known");
         }
@@ -176,7 +176,7 @@ final class FieldReader {
         return new DestinationName(
                 DESTINATION_KINDS[kind],
                 name,
-                kind == encoded ? 0 : number("destination partition", ShareLayout.MAX_SHARES - 1));
+                kind == encoded ? 0 : number("destination partition", QueueLayout.MAX_QUEUE_PARTITIONS - 1));
     }
 
     SubscriptionSpec subscription() throws MalformedFrameException {

@@ -109,10 +109,10 @@ final class FieldWriter {
                     + destination.name().length() + " characters, allowed are 1 to "
                     + DestinationName.MAX_NAME_LENGTH);
         }
-        boolean hasShare = destination.share() != 0;
-        octet(destination.kind().ordinal() | (hasShare ? DestinationName.SHARE_FLAG : 0));
+        boolean hasQueuePartition = destination.queuePartition() != 0;
+        octet(destination.kind().ordinal() | (hasQueuePartition ? DestinationName.QUEUE_PARTITION_FLAG : 0));
         string("destination", destination.name(), Limits.NAME_BYTES);
-        return hasShare ? number("destination partition", destination.share()) : this;
+        return hasQueuePartition ? number("destination partition", destination.queuePartition()) : this;
     }
 
     /** A message that was not moved has one octet, 0. */

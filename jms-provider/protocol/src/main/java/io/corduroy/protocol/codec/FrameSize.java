@@ -51,13 +51,13 @@ final class FrameSize {
         if (frame instanceof ClientFrame.Acknowledge acknowledge) {
             return withRanges(acknowledge.ranges());
         }
-        if (frame instanceof ClientFrame.SendPiece chunk) {
+        if (frame instanceof ClientFrame.SendChunk chunk) {
             return withPayload(chunk.bytes());
         }
         if (frame instanceof ServerFrame.Fetched fetched) {
             return withPayload(fetched.messages());
         }
-        if (frame instanceof ServerFrame.Piece chunk) {
+        if (frame instanceof ServerFrame.Chunk chunk) {
             return withPayload(chunk.bytes());
         }
         if (frame instanceof ClientFrame.Append append) {

@@ -128,7 +128,7 @@ public final class ProtocolCodec implements FrameCodec<Frame> {
             case OPEN_PRODUCER -> ClientFrameReader.openProducer(in);
             case SEND -> ClientFrameReader.send(in);
             case SEND_RUN -> ClientFrameReader.sendRun(in);
-            case SEND_PIECE -> ClientFrameReader.sendChunk(in);
+            case SEND_CHUNK -> ClientFrameReader.sendChunk(in);
             case OPEN_CONSUMER -> ClientFrameReader.openConsumer(in);
             case CREDIT -> ClientFrameReader.credit(in);
             case DRAIN -> ClientFrameReader.drain(in);
@@ -136,7 +136,7 @@ public final class ProtocolCodec implements FrameCodec<Frame> {
             case CLOSE_SESSION -> ClientFrameReader.closeSession(in);
             case ACKNOWLEDGE -> ClientFrameReader.acknowledge(in);
             case RELEASE -> ClientFrameReader.release(in);
-            case FETCH_PIECE -> ClientFrameReader.fetchChunk(in);
+            case FETCH_CHUNK -> ClientFrameReader.fetchChunk(in);
             case COMMIT -> ClientFrameReader.commit(in);
             case ROLLBACK -> ClientFrameReader.rollback(in);
             case PREPARE -> ClientFrameReader.prepare(in);
@@ -173,10 +173,10 @@ public final class ProtocolCodec implements FrameCodec<Frame> {
             case FORGET_DESTINATIONS -> ServerFrameReader.forgetDestinations(in);
             case LOG_REACHED -> ServerFrameReader.logReached(in);
             case FORGET_ROUTES -> ServerFrameReader.forgetRoutes(in);
-            case PIECE_CONFIRMED -> ServerFrameReader.chunkConfirmed(in);
+            case CHUNK_CONFIRMED -> ServerFrameReader.chunkConfirmed(in);
             case DELIVER -> ServerFrameReader.deliver(in);
             case DRAINED -> ServerFrameReader.drained(in);
-            case PIECE -> ServerFrameReader.chunk(in);
+            case CHUNK -> ServerFrameReader.chunk(in);
             case CONSUMER_CLOSED -> ServerFrameReader.consumerClosed(in);
             case ROWS -> ServerFrameReader.rows(in);
             case RECALL -> ServerFrameReader.recall(in);

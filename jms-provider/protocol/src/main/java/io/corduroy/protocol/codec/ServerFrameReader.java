@@ -167,7 +167,7 @@ final class ServerFrameReader {
     }
 
     static ServerFrame chunkConfirmed(FieldReader in) throws MalformedFrameException {
-        return new ServerFrame.PieceConfirmed(
+        return new ServerFrame.ChunkConfirmed(
                 in.number("partition"), in.longNumber("producer"), in.longNumber("sequence"), in.number("chunk"));
     }
 
@@ -215,7 +215,7 @@ final class ServerFrameReader {
     }
 
     static ServerFrame chunk(FieldReader in) throws MalformedFrameException {
-        return new ServerFrame.Piece(in.number("partition"), in.longNumber("requestId"), in.payload());
+        return new ServerFrame.Chunk(in.number("partition"), in.longNumber("requestId"), in.payload());
     }
 
     static ServerFrame consumerClosed(FieldReader in) throws MalformedFrameException {

@@ -21,7 +21,7 @@ final class ServerFrameWriter implements ServerFrame.Handler {
                 .number("maxFrameBytes", frame.maxFrameBytes())
                 .number("maxMessageBytes", frame.maxMessageBytes())
                 .number("wholeBytes", frame.wholeBytes())
-                .number("pieceBytes", frame.pieceBytes())
+                .number("pieceBytes", frame.chunkBytes())
                 .number("heartbeatMs", frame.heartbeatMs());
         boolean withTime = frame.timeMs() != 0
                 || frame.inMemory()
@@ -155,11 +155,11 @@ final class ServerFrameWriter implements ServerFrame.Handler {
     }
 
     @Override
-    public void onPieceConfirmed(ServerFrame.PieceConfirmed frame) {
+    public void onChunkConfirmed(ServerFrame.ChunkConfirmed frame) {
         out.number("partition", frame.partition())
                 .number("producer", frame.producer())
                 .number("sequence", frame.sequence())
-                .number("chunk", frame.piece());
+                .number("chunk", frame.chunk());
     }
 
     @Override
@@ -180,7 +180,7 @@ final class ServerFrameWriter implements ServerFrame.Handler {
                 .signed(frame.expirationMs())
                 .signed(frame.deliveryTimeMs() - frame.timestampMs())
                 .number("bodyBytes", frame.bodyBytes())
-                .number("chunks", frame.pieces())
+                .number("chunks", frame.chunks())
                 .origin(frame.origin())
                 .payload(frame.message());
     }
@@ -213,7 +213,7 @@ final class ServerFrameWriter implements ServerFrame.Handler {
     }
 
     @Override
-    public void onPiece(ServerFrame.Piece frame) {
+    public void onChunk(ServerFrame.Chunk frame) {
         request(frame.partition(), frame.requestId()).payload(frame.bytes());
     }
 

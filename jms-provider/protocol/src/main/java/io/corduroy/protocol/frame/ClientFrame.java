@@ -187,7 +187,7 @@ public sealed interface ClientFrame extends Frame {
 
         void onSend(Send command);
 
-        void onSendPiece(SendPiece command);
+        void onSendChunk(SendChunk command);
 
         default void onAppend(Append command) {}
 
@@ -245,7 +245,7 @@ public sealed interface ClientFrame extends Frame {
 
         void onRelease(Release command);
 
-        void onFetchPiece(FetchPiece command);
+        void onFetchChunk(FetchChunk command);
 
         void onCommit(Commit command);
 
@@ -326,8 +326,8 @@ public sealed interface ClientFrame extends Frame {
      * owning client instance creates a temporary destination; others may resolve it. Idempotent.
      *
      * @param create create it if it is missing and the server allows automatic creation
-     * @param settings for a share of a partitioned queue, the settings at its home partition; the share is then created
-     *     if it is missing. Otherwise empty
+     * @param settings for a queue partition of a partitioned queue, the settings at its home partition; the queue
+     *     partition is then created if it is missing. Otherwise empty
      * @param patient no caller waits, so the creation of a temporary destination may linger
      */
     record OpenDestination(
@@ -396,7 +396,7 @@ public sealed interface ClientFrame extends Frame {
      * @param timeToLiveMs 0: unlimited
      * @param deliveryDelayMs 0: none
      * @param groupId JMSXGroupID, empty if none; repeated here so that the broker need not parse the message
-     * @param pieces the number of chunks sent before; 0 if the message is not chunked
+     * @param chunks the number of chunks sent before; 0 if the message is not chunked
      * @param message encoded as in {@code io.corduroy.protocol.message}; without the body if chunked
      * @param origin {@link Origin#HERE}, unless a server forwards the message from another partition
      * @param fireAndForget the application cannot be told of a rejection, so the broker stores
@@ -415,7 +415,7 @@ public sealed interface ClientFrame extends Frame {
             long timeToLiveMs,
             long deliveryDelayMs,
             String groupId,
-            int pieces,
+            int chunks,
             Origin origin,
             ByteBuffer message,
             boolean fireAndForget)
@@ -434,7 +434,7 @@ public sealed interface ClientFrame extends Frame {
                 long timeToLiveMs,
                 long deliveryDelayMs,
                 String groupId,
-                int pieces,
+                int chunks,
                 Origin origin,
                 ByteBuffer message) {
             this(
@@ -450,7 +450,7 @@ public sealed interface ClientFrame extends Frame {
                     timeToLiveMs,
                     deliveryDelayMs,
                     groupId,
-                    pieces,
+                    chunks,
                     origin,
                     message,
                     false);
@@ -520,7 +520,7 @@ public sealed interface ClientFrame extends Frame {
                     timeToLiveMs,
                     deliveryDelayMs,
                     groupId,
-                    pieces,
+                    chunks,
                     origin,
                     bytes,
                     fireAndForget);
@@ -553,7 +553,7 @@ public sealed interface ClientFrame extends Frame {
                     && next.deliveryDelayMs() == last.deliveryDelayMs()
                     && next.fireAndForget() == last.fireAndForget()
                     && next.groupId().equals(last.groupId())
-                    && (next.pieces() | last.pieces()) == 0
+                    && (next.chunks() | last.chunks()) == 0
                     && !next.hasOrigin()
                     && !last.hasOrigin();
         }
@@ -571,18 +571,18 @@ public sealed interface ClientFrame extends Frame {
 
     /**
      * A chunk of a large body, sent before the {@link Send} that completes the message. The response is
-     * {@link ServerFrame.PieceConfirmed}; the client bounds its window of unconfirmed chunks. Chunks without a Send are
+     * {@link ServerFrame.ChunkConfirmed}; the client bounds its window of unconfirmed chunks. Chunks without a Send are
      * discarded with their producer, or at its next Send with another sequence. Idempotent by chunk number.
      *
      * @param sequence the sequence of the completing Send
-     * @param piece the chunk number, from 0
+     * @param chunk the chunk number, from 0
      * @param bytes a part of the body
      */
-    record SendPiece(int partition, long producer, long sequence, int piece, boolean persistent, ByteBuffer bytes)
+    record SendChunk(int partition, long producer, long sequence, int chunk, boolean persistent, ByteBuffer bytes)
             implements Command {
         @Override
         public void dispatch(CommandHandler handler) {
-            handler.onSendPiece(this);
+            handler.onSendChunk(this);
         }
     }
 
@@ -724,13 +724,14 @@ public sealed interface ClientFrame extends Frame {
     }
 
     /**
-     * Asks whether a gateway may grant credit for a destination. It is full if a message has recently overflowed it, in a
-     * fire-and-forget send or after {@link ExceedLimit}, and such a message would not fit now. The response is {@link
-     * ServerFrame.Done} if there is room, and {@code RESOURCE_EXHAUSTED} if the destination rejects sends. If it blocks them, the
-     * response waits for room, or is {@code SEND_BLOCKED} if the producer cannot join the line. Since protocol version 9.
+     * Asks whether a gateway may grant credit for a destination. It is full if a message has recently overflowed it, in
+     * a fire-and-forget send or after {@link ExceedLimit}, and such a message would not fit now. The response is {@link
+     * ServerFrame.Done} if there is room, and {@code RESOURCE_EXHAUSTED} if the destination rejects sends. If it blocks
+     * them, the response waits for room, or is {@code SEND_BLOCKED} if the producer cannot join the line. Since
+     * protocol version 9.
      *
      * @param producer the one that waits in the line; 0 for none
-     * @param destination with its share
+     * @param destination with its queue partition
      */
     record CheckRoom(int partition, long requestId, long producer, DestinationName destination) implements Command {
         @Override
@@ -970,12 +971,12 @@ public sealed interface ClientFrame extends Frame {
         }
     }
 
-    /** Requests one chunk of a large message that the consumer holds or browses. The response is Piece or Failed. */
-    record FetchPiece(int partition, long requestId, int consumerId, int lane, long sequence, int piece)
+    /** Requests one chunk of a large message that the consumer holds or browses. The response is Chunk or Failed. */
+    record FetchChunk(int partition, long requestId, int consumerId, int lane, long sequence, int chunk)
             implements Command {
         @Override
         public void dispatch(CommandHandler handler) {
-            handler.onFetchPiece(this);
+            handler.onFetchChunk(this);
         }
     }
 
@@ -1018,7 +1019,7 @@ public sealed interface ClientFrame extends Frame {
      * asks the coordinator for the outcome; no decision means rollback. A Rollback of a prepared part gets Done at
      * once; its acknowledged messages are released, as counted deliveries, once the coordinator agrees.
      *
-     * @param decider the coordinator: the partition whose Commit record is the decision
+     * @param coordinator the coordinator: the partition whose Commit record is the decision
      * @param participants all participating partitions, including the coordinator, without duplicates; must not be
      *     empty. The coordinator remembers a commit until all others have confirmed it
      */
@@ -1029,7 +1030,7 @@ public sealed interface ClientFrame extends Frame {
             long transaction,
             long sends,
             long acknowledgments,
-            int decider,
+            int coordinator,
             List<Integer> participants)
             implements Command {
         public Prepare {
@@ -1141,7 +1142,7 @@ public sealed interface ClientFrame extends Frame {
      * SUBSCRIPTION_UNKNOWN tells the client whether the name is free.
      *
      * @param anyKind whether to match both shared and unshared subscriptions; otherwise the other kind is a conflict
-     * @param keptTopic the topic for which the name is claimed, whose shares keep the subscription; or
+     * @param keptTopic the topic for which the name is claimed, whose queue partitions keep the subscription; or
      *     empty
      */
     record Unsubscribe(int partition, long requestId, SubscriptionSpec subscription, boolean anyKind, String keptTopic)
@@ -1180,7 +1181,7 @@ public sealed interface ClientFrame extends Frame {
     }
 
     /**
-     * Appends messages to one share of a stream, all or none, at consecutive offsets. The response is
+     * Appends messages to one queue partition of a stream, all or none, at consecutive offsets. The response is
      * {@link ServerFrame.Appended}. With a producer ID the command is idempotent, by the rules of KIP-98.
      *
      * @param producerId 0 or more, chosen by the client; or {@link #NO_PRODUCER}
@@ -1189,10 +1190,13 @@ public sealed interface ClientFrame extends Frame {
      * @param resumes whether the producer is known to have no earlier batch to send, so that the broker may take up its
      *     sequence here if it does not know the producer; not encoded, so false over a socket
      * @param transactional whether the batch belongs to the producer's open Kafka transaction
-     * @param producedBytes the size of the Kafka record batch that the messages come from; not encoded, so 0 over a socket
-     * @param kafkaBatch that batch, if the broker may store it instead of the messages; not encoded, so empty over a socket
+     * @param producedBytes the size of the Kafka record batch that the messages come from; not encoded, so 0 over a
+     *     socket
+     * @param kafkaBatch that batch, if the broker may store it instead of the messages; not encoded, so empty over a
+     *     socket
      * @param summary stands for the messages of that batch, and {@code messages} is then empty; not encoded either
-     * @param defaultMaxBytes limits {@code producedBytes} if the stream has no {@code max.message.bytes}; not encoded either
+     * @param defaultMaxBytes limits {@code producedBytes} if the stream has no {@code max.message.bytes}; not encoded
+     *     either
      */
     record Append(
             int partition,

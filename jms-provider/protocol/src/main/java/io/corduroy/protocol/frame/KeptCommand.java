@@ -2,7 +2,7 @@ package io.corduroy.protocol.frame;
 
 import io.corduroy.protocol.frame.ClientFrame.Command;
 import io.corduroy.protocol.frame.ClientFrame.Send;
-import io.corduroy.protocol.frame.ClientFrame.SendPiece;
+import io.corduroy.protocol.frame.ClientFrame.SendChunk;
 import java.nio.ByteBuffer;
 
 /**
@@ -34,7 +34,7 @@ public final class KeptCommand {
                     send.timeToLiveMs(),
                     send.deliveryDelayMs(),
                     send.groupId(),
-                    send.pieces(),
+                    send.chunks(),
                     send.origin(),
                     copyOf(send.message()),
                     send.fireAndForget());
@@ -43,12 +43,12 @@ public final class KeptCommand {
             return new ClientFrame.SendRun(
                     run.sends().stream().map(each -> (Send) copyOf(each)).toList());
         }
-        if (command instanceof SendPiece chunk) {
-            return new SendPiece(
+        if (command instanceof SendChunk chunk) {
+            return new SendChunk(
                     chunk.partition(),
                     chunk.producer(),
                     chunk.sequence(),
-                    chunk.piece(),
+                    chunk.chunk(),
                     chunk.persistent(),
                     copyOf(chunk.bytes()));
         }

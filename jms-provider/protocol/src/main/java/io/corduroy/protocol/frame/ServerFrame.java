@@ -65,7 +65,7 @@ public sealed interface ServerFrame extends Frame {
 
         default void onTransactionReply(TransactionReply frame) {}
 
-        void onPieceConfirmed(PieceConfirmed frame);
+        void onChunkConfirmed(ChunkConfirmed frame);
 
         void onDeliver(Deliver frame);
 
@@ -75,7 +75,7 @@ public sealed interface ServerFrame extends Frame {
 
         default void onOffsetFound(OffsetFound frame) {}
 
-        void onPiece(Piece frame);
+        void onChunk(Chunk frame);
 
         void onConsumerClosed(ConsumerClosed frame);
 
@@ -119,7 +119,7 @@ public sealed interface ServerFrame extends Frame {
      * @param maxFrameBytes longest frame the server accepts
      * @param maxMessageBytes longest body, chunked or not
      * @param wholeBytes longer bodies are sent in chunks
-     * @param pieceBytes length of every chunk but the last
+     * @param chunkBytes length of every chunk but the last
      * @param heartbeatMs the server sends a frame at least this often; 0: no heartbeats
      * @param user the authenticated user; empty for anonymous, or if authentication is off. An authenticated
      *     client may not name another user as JMSXUserID
@@ -136,7 +136,7 @@ public sealed interface ServerFrame extends Frame {
             int maxFrameBytes,
             long maxMessageBytes,
             int wholeBytes,
-            int pieceBytes,
+            int chunkBytes,
             int heartbeatMs,
             String user,
             boolean userIdRequired,
@@ -293,7 +293,7 @@ public sealed interface ServerFrame extends Frame {
     /**
      * The destination exists. Its ID is permanent on this partition.
      *
-     * @param settings from the home of a partitioned queue, the settings for its shares; otherwise empty
+     * @param settings from the home of a partitioned queue, the settings for its queue partitions; otherwise empty
      */
     record DestinationOpened(int partition, long requestId, int destinationId, Map<String, String> settings)
             implements ServerFrame {
@@ -393,10 +393,10 @@ public sealed interface ServerFrame extends Frame {
     }
 
     /** Chunks up to and including this one were accepted. Only the completing send confirms the message. */
-    record PieceConfirmed(int partition, long producer, long sequence, int piece) implements ServerFrame {
+    record ChunkConfirmed(int partition, long producer, long sequence, int chunk) implements ServerFrame {
         @Override
         public void dispatch(Handler handler) {
-            handler.onPieceConfirmed(this);
+            handler.onChunkConfirmed(this);
         }
     }
 
@@ -412,7 +412,7 @@ public sealed interface ServerFrame extends Frame {
      * @param expirationMs JMSExpiration, 0: never
      * @param deliveryTimeMs JMSDeliveryTime
      * @param bodyBytes body length of a chunked message, otherwise 0
-     * @param pieces the number of chunks; 0 if not chunked
+     * @param chunks the number of chunks; 0 if not chunked
      * @param origin where it was sent to, if it was moved here
      * @param message the bytes that were sent
      * @param sentLane the lane that expresses the message's priority and delivery mode, or {@link #SAME_LANE}. They
@@ -433,7 +433,7 @@ public sealed interface ServerFrame extends Frame {
             long expirationMs,
             long deliveryTimeMs,
             long bodyBytes,
-            int pieces,
+            int chunks,
             Origin origin,
             ByteBuffer message,
             int sentLane,
@@ -535,7 +535,7 @@ public sealed interface ServerFrame extends Frame {
                     expirationMs,
                     deliveryTimeMs,
                     bodyBytes,
-                    pieces,
+                    chunks,
                     newOrigin,
                     newMessage,
                     newSentLane,
@@ -579,10 +579,10 @@ public sealed interface ServerFrame extends Frame {
     }
 
     /** One chunk of a large message. */
-    record Piece(int partition, long requestId, ByteBuffer bytes) implements ServerFrame {
+    record Chunk(int partition, long requestId, ByteBuffer bytes) implements ServerFrame {
         @Override
         public void dispatch(Handler handler) {
-            handler.onPiece(this);
+            handler.onChunk(this);
         }
     }
 
@@ -662,7 +662,7 @@ public sealed interface ServerFrame extends Frame {
      * The committed outcome of {@link ClientFrame.Append}.
      *
      * @param baseOffset the offset of the first message; -1 if the batch is not stored
-     * @param startOffset the share's lowest retained offset
+     * @param startOffset the queue partition's lowest retained offset
      * @param appendTimeMs the time that has replaced the messages' timestamps, or -1; not encoded, so -1 over a socket
      */
     record Appended(

@@ -1,6 +1,6 @@
 package io.corduroy.protocol.group;
 
-import io.corduroy.protocol.ShareLayout;
+import io.corduroy.protocol.QueueLayout;
 import io.corduroy.protocol.field.FieldInput;
 import io.corduroy.protocol.field.FieldOutput;
 import java.nio.ByteBuffer;
@@ -133,7 +133,7 @@ public record ConsumerHeartbeat(
     private static TopicSize topicSize(FieldInput in) {
         TopicSize size = new TopicSize(topicName(in), in.string(), in.number());
         boolean hasId = size.partitions > 0 ? TOPIC_ID.matcher(size.id).matches() : size.id.isEmpty();
-        if (!hasId || size.partitions > ShareLayout.MAX_SHARES) {
+        if (!hasId || size.partitions > QueueLayout.MAX_QUEUE_PARTITIONS) {
             throw new IllegalArgumentException("a heartbeat has an invalid topic ID or partition count");
         }
         return size;

@@ -2,7 +2,7 @@ package io.corduroy.protocol.routing;
 
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.InvalidArgumentException;
-import io.corduroy.protocol.ShareLayout;
+import io.corduroy.protocol.QueueLayout;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -101,11 +101,14 @@ public final class TopicPattern {
         return name.kind() == DestinationName.Kind.TOPIC && name.name().startsWith(PREFIX);
     }
 
-    /** The shares of a wildcard topic: its home first, then all other partitions, so added ones extend the list. */
-    public static ShareLayout layout(int home, List<Integer> partitions) {
+    /**
+     * The stream partitions of a wildcard topic: its home first, then all other partitions, so added ones extend the
+     * list.
+     */
+    public static QueueLayout layout(int home, List<Integer> partitions) {
         List<Integer> all =
                 Stream.concat(Stream.of(home), partitions.stream()).distinct().toList();
-        return new ShareLayout(all, all.size(), "");
+        return new QueueLayout(all, all.size(), "");
     }
 
     /** Whether a whole word of a name is a wildcard. */

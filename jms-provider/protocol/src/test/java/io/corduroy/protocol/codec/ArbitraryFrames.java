@@ -145,7 +145,7 @@ final class ArbitraryFrames {
                     old.maxFrameBytes(),
                     old.maxMessageBytes(),
                     old.wholeBytes(),
-                    old.pieceBytes(),
+                    old.chunkBytes(),
                     old.heartbeatMs(),
                     old.user(),
                     old.userIdRequired(),

@@ -221,7 +221,7 @@ class FrameGoldenTest {
 
     private static String nameOf(Frame frame) {
         String name = frame.getClass().getSimpleName();
-        boolean ofSpread = (frame instanceof ClientFrame.OpenDestination open
+        boolean ofPartitionSet = (frame instanceof ClientFrame.OpenDestination open
                         && !open.settings().isEmpty())
                 || (frame instanceof ServerFrame.DestinationOpened opened
                         && !opened.settings().isEmpty());
@@ -230,7 +230,7 @@ class FrameGoldenTest {
                 || (frame instanceof ClientFrame.OpenDestination spare && spare.patient())) {
             return name + "-early";
         }
-        if (ofSpread) {
+        if (ofPartitionSet) {
             return name + "-spread";
         }
         if (frame instanceof ClientFrame.OpenConsumer open && !open.redelivery().isEmpty()) {

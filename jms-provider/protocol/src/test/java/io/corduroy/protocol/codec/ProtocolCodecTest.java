@@ -26,12 +26,12 @@ class ProtocolCodecTest {
     @Test
     void handsThePayloadOnByReferenceAndLeavesItsPositionAlone() throws MalformedFrameException {
         ByteBuffer payload = ByteBuffer.allocate(100).position(10).limit(90);
-        Frame chunk = new ServerFrame.Piece(1, 2, payload);
+        Frame chunk = new ServerFrame.Chunk(1, 2, payload);
         BytesOutput out = new BytesOutput();
 
         SERVER.encode(chunk, out);
         ByteBuffer bytes = out.toBuffer();
-        ServerFrame.Piece read = (ServerFrame.Piece) CLIENT.decode(bytes);
+        ServerFrame.Chunk read = (ServerFrame.Chunk) CLIENT.decode(bytes);
 
         assertThat(out.payloads()).singleElement().isSameAs(payload);
         assertThat(payload.position()).isEqualTo(10);
@@ -110,8 +110,8 @@ class ProtocolCodecTest {
 
     @Test
     void weighsAPayloadByItsLength() {
-        Frame small = new ServerFrame.Piece(1, 2, ByteBuffer.allocate(0));
-        Frame large = new ServerFrame.Piece(1, 2, ByteBuffer.allocate(100_000));
+        Frame small = new ServerFrame.Chunk(1, 2, ByteBuffer.allocate(0));
+        Frame large = new ServerFrame.Chunk(1, 2, ByteBuffer.allocate(100_000));
 
         assertThat(SERVER.sizeOf(large) - SERVER.sizeOf(small)).isEqualTo(100_000);
     }

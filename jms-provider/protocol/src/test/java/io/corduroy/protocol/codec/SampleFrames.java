@@ -70,7 +70,7 @@ final class SampleFrames {
                 new ClientFrame.SendRun(List.of(
                         new ClientFrame.Send(1, 20, 21, 22, 23, true, false, 4, 1_000, 60_000, 5, "g", 0, text),
                         new ClientFrame.Send(1, 20, 22, 22, 23, true, false, 4, 999, 60_000, 5, "g", 0, chunk))),
-                new ClientFrame.SendPiece(1, 20, 21, 3, true, chunk),
+                new ClientFrame.SendChunk(1, 20, 21, 3, true, chunk),
                 new ClientFrame.OpenConsumer(
                         1,
                         204,
@@ -110,7 +110,7 @@ final class SampleFrames {
                 new ClientFrame.Acknowledge(1, 208, 9, 30, 23, RANGES, false),
                 new ClientFrame.Acknowledge(1, 208, 9, 30, 0, RANGES, true),
                 new ClientFrame.Release(1, 209, 9, 30, true, RANGES),
-                new ClientFrame.FetchPiece(1, 210, 30, 4, 300, 3),
+                new ClientFrame.FetchChunk(1, 210, 30, 4, 300, 3),
                 new ClientFrame.Commit(1, 211, 9, 23, 5, 6),
                 new ClientFrame.Rollback(1, 212, 9, 23),
                 new ClientFrame.Prepare(1, 213, 9, 23, 5, 6, 2, List.of(1, 2, 300)),
@@ -144,7 +144,7 @@ final class SampleFrames {
                 new ServerFrame.LogReached(1, new LogPoint(3, 1_700_000_000_000L, 70_000)),
                 new ServerFrame.ForgetRoutes(2, 300),
                 new ServerFrame.ForgetDestinations(2, 300, List.of(7, 200)),
-                new ServerFrame.PieceConfirmed(1, 20, 21, 3),
+                new ServerFrame.ChunkConfirmed(1, 20, 21, 3),
                 new ServerFrame.Deliver(
                         1,
                         30,
@@ -161,7 +161,7 @@ final class SampleFrames {
                         new Origin("queue://a", "EXPIRED"),
                         text),
                 new ServerFrame.Drained(1, 205, 30),
-                new ServerFrame.Piece(1, 210, chunk),
+                new ServerFrame.Chunk(1, 210, chunk),
                 new ServerFrame.ConsumerClosed(1, 30, ErrorCode.DESTINATION_UNKNOWN, "deleted"),
                 new ServerFrame.Recall(1, 30),
                 new ClientFrame.Read(1, 2, 3, 4, 5, 6, 7, ""),

@@ -19,9 +19,9 @@ import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.Inspection;
 import io.corduroy.protocol.InvalidArgumentException;
 import io.corduroy.protocol.VerbSpec;
-import io.corduroy.server.health.Isolation;
+import io.corduroy.server.health.IsolationNotice;
 import io.corduroy.server.heap.Heap;
-import io.corduroy.server.heap.Share;
+import io.corduroy.server.heap.HeapLimit;
 import io.corduroy.server.link.AdminEndpoint;
 import io.corduroy.server.link.LinkContext;
 import io.corduroy.server.login.UserDirectory;
@@ -38,7 +38,7 @@ import java.util.function.Supplier;
  * even if the caller disconnects. Any thread.
  */
 public final class AdminService implements AdminEndpoint {
-    private final LinkContext.ClusterDoor cluster;
+    private final LinkContext.ClusterAcceptor cluster;
     private final InternalClients clients;
     private final PolicySource policies;
     private final NodeQueries nodeQueries;
@@ -47,13 +47,13 @@ public final class AdminService implements AdminEndpoint {
     private final Optional<UserDirectory> directory;
     private final AdminWorker worker = new AdminWorker();
     private volatile AdminAdmission admission =
-            new AdminAdmission(Heap.ofProcess().bytes(Share.ADMINISTRATION));
+            new AdminAdmission(Heap.ofProcess().bytes(HeapLimit.ADMINISTRATION));
     private volatile AdminAuthorizer authorizer = AdminAuthorizer.ALLOW_ALL;
     private volatile Supplier<Optional<String>> objectionToAnonymous = Optional::empty;
 
     /** A service that enforces the access policy. */
     public AdminService(
-            LinkContext.ClusterDoor cluster,
+            LinkContext.ClusterAcceptor cluster,
             InternalClients clients,
             PolicySource policies,
             ClusterLogins logins,
@@ -75,7 +75,7 @@ public final class AdminService implements AdminEndpoint {
 
     /** Sizes the budget of later requests. */
     public void limitTo(Heap heap) {
-        admission = new AdminAdmission(heap.bytes(Share.ADMINISTRATION));
+        admission = new AdminAdmission(heap.bytes(HeapLimit.ADMINISTRATION));
     }
 
     /** Refuses anonymous callers while there is a reason. It is read after the policy, which their login may have preceded. */
@@ -113,7 +113,7 @@ public final class AdminService implements AdminEndpoint {
     }
 
     /** Present while this node is cut off from its cluster. */
-    public Optional<Isolation> isolation() {
+    public Optional<IsolationNotice> isolation() {
         return cluster.isolation();
     }
 

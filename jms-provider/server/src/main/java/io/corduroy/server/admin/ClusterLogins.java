@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads and changes the logins in the access policy for a node. Any thread. */
 public final class ClusterLogins implements StoredLogins {
-    private static final int PATIENCE_MS = 1_000;
+    private static final int TIMEOUT_MS = 1_000;
 
     private final PolicySource policies;
     private final LongSupplier clockMs;
@@ -70,7 +70,7 @@ public final class ClusterLogins implements StoredLogins {
             next = result;
         }
         readIfWanted();
-        return result.completeOnTimeout(false, PATIENCE_MS, TimeUnit.MILLISECONDS);
+        return result.completeOnTimeout(false, TIMEOUT_MS, TimeUnit.MILLISECONDS);
     }
 
     private void readIfWanted() {

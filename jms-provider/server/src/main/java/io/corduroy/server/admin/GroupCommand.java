@@ -14,8 +14,8 @@ import io.corduroy.protocol.group.GroupRequest;
 import io.corduroy.protocol.group.GroupRequest.Operation;
 import io.corduroy.protocol.group.GroupResponse;
 import io.corduroy.protocol.group.GroupView;
+import io.corduroy.server.admin.GroupQueries.QueuePartition;
 import io.corduroy.server.admin.GroupQueries.Rejected;
-import io.corduroy.server.admin.GroupQueries.Share;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -79,7 +79,8 @@ record GroupCommand(GroupQueries queries, AdminRequest request, Permissions user
                 progress.group(),
                 progress.positions().stream()
                         .filter(each -> user.sees(new DestinationName(
-                                DestinationName.Kind.TOPIC, each.share().key().topic())))
+                                DestinationName.Kind.TOPIC,
+                                each.queuePartition().key().topic())))
                         .toList());
     }
 
@@ -111,13 +112,13 @@ record GroupCommand(GroupQueries queries, AdminRequest request, Permissions user
     private List<Map<String, String>> describe(GroupProgress progress) {
         List<Map<String, String>> rows = new ArrayList<>();
         for (GroupProgress.Position each : progress.positions()) {
-            Share share = each.share();
+            QueuePartition queuePartition = each.queuePartition();
             GroupMember owner = each.owner().orElse(GroupMember.NONE);
             rows.add(row(
-                    share.key().topic(),
-                    share.key().partition(),
+                    queuePartition.key().topic(),
+                    queuePartition.key().partition(),
                     text(each.committed()),
-                    share.endOffset(),
+                    queuePartition.endOffset(),
                     text(each.lag()),
                     owner.id(),
                     owner.clientId(),
@@ -141,28 +142,32 @@ record GroupCommand(GroupQueries queries, AdminRequest request, Permissions user
                 .orElseGet(() -> visible(group).topics());
         deny(GroupRules.denialToUse(user, group, GroupOwner.in(found, userName), userName)
                 .or(() -> GroupRules.denialToChange(user, topics)));
-        return GroupQueries.concat(topics, topic -> queries.shares(topic, request.required(AdminArgument.POSITION)))
-                .thenCompose(shares -> commit(group, shares));
+        return GroupQueries.concat(
+                        topics, topic -> queries.queuePartitions(topic, request.required(AdminArgument.POSITION)))
+                .thenCompose(queuePartitions -> commit(group, queuePartitions));
     }
 
-    private CompletableFuture<List<Map<String, String>>> commit(GroupView group, List<Share> shares) {
-        Map<Share, Optional<Long>> before = new HashMap<>();
-        GroupProgress.of(group, shares).positions().forEach(each -> before.put(each.share(), each.committed()));
+    private CompletableFuture<List<Map<String, String>>> commit(GroupView group, List<QueuePartition> queuePartitions) {
+        Map<QueuePartition, Optional<Long>> before = new HashMap<>();
+        GroupProgress.of(group, queuePartitions)
+                .positions()
+                .forEach(each -> before.put(each.queuePartition(), each.committed()));
         List<GroupOffset> offsets = new ArrayList<>();
         List<Map<String, String>> rows = new ArrayList<>();
-        for (Share share : shares) {
-            GroupOffset.Key key = share.key();
+        for (QueuePartition queuePartition : queuePartitions) {
+            GroupOffset.Key key = queuePartition.key();
             if (request.text(AdminArgument.ONLY_STREAM_PARTITION)
                     .map(String.valueOf(key.partition())::equals)
                     .orElse(true)) {
-                long offset = Math.max(share.startOffset(), Math.min(share.offset(), share.endOffset()));
-                offsets.add(new GroupOffset(key.topic(), key.partition(), share.topicId(), offset, "", 0));
+                long offset = Math.max(
+                        queuePartition.startOffset(), Math.min(queuePartition.offset(), queuePartition.endOffset()));
+                offsets.add(new GroupOffset(key.topic(), key.partition(), queuePartition.topicId(), offset, "", 0));
                 rows.add(row(
                         key.topic(),
                         key.partition(),
-                        text(before.getOrDefault(share, Optional.empty())),
+                        text(before.getOrDefault(queuePartition, Optional.empty())),
                         offset,
-                        share.endOffset() - offset));
+                        queuePartition.endOffset() - offset));
             }
         }
         if (offsets.isEmpty()) {

@@ -16,14 +16,15 @@ import java.util.stream.Collectors;
 /** How far a group has read each stream partition that it subscribes to or has an offset for. */
 record GroupProgress(GroupView group, List<Position> positions) {
 
-    record Position(GroupQueries.Share share, Optional<Long> committed, Optional<GroupMember> owner) {
+    record Position(GroupQueries.QueuePartition queuePartition, Optional<Long> committed, Optional<GroupMember> owner) {
         /** The retained messages from the committed offset on; unknown before the first commit. */
         Optional<Long> lag() {
-            return committed.map(offset -> Math.max(0, share.endOffset() - Math.max(offset, share.startOffset())));
+            return committed.map(
+                    offset -> Math.max(0, queuePartition.endOffset() - Math.max(offset, queuePartition.startOffset())));
         }
     }
 
-    static GroupProgress of(GroupView group, List<GroupQueries.Share> shares) {
+    static GroupProgress of(GroupView group, List<GroupQueries.QueuePartition> queuePartitions) {
         Map<GroupOffset.Key, GroupOffset> offsets = new HashMap<>();
         group.offsets().forEach(offset -> offsets.put(offset.key(), offset));
         Map<GroupOffset.Key, GroupMember> owners = new HashMap<>();
@@ -32,12 +33,14 @@ record GroupProgress(GroupView group, List<Position> positions) {
         }
         Set<String> subscribed = group.withOffsets(List.of()).topics();
         List<Position> positions = new ArrayList<>();
-        for (GroupQueries.Share share : shares) {
-            Optional<Long> committed = Optional.ofNullable(offsets.get(share.key()))
-                    .filter(offset -> offset.topicId().equals(share.topicId()))
+        for (GroupQueries.QueuePartition queuePartition : queuePartitions) {
+            Optional<Long> committed = Optional.ofNullable(offsets.get(queuePartition.key()))
+                    .filter(offset -> offset.topicId().equals(queuePartition.topicId()))
                     .map(GroupOffset::offset);
-            if (committed.isPresent() || subscribed.contains(share.key().topic())) {
-                positions.add(new Position(share, committed, Optional.ofNullable(owners.get(share.key()))));
+            if (committed.isPresent()
+                    || subscribed.contains(queuePartition.key().topic())) {
+                positions.add(
+                        new Position(queuePartition, committed, Optional.ofNullable(owners.get(queuePartition.key()))));
             }
         }
         return new GroupProgress(group, positions);
@@ -45,7 +48,7 @@ record GroupProgress(GroupView group, List<Position> positions) {
 
     List<String> topics() {
         return positions.stream()
-                .map(each -> each.share().key().topic())
+                .map(each -> each.queuePartition().key().topic())
                 .distinct()
                 .toList();
     }
@@ -53,8 +56,8 @@ record GroupProgress(GroupView group, List<Position> positions) {
     /** The sum over the partitions with a committed offset, for each topic that has one. */
     Map<String, Long> lagByTopic() {
         Map<String, Long> lags = new TreeMap<>();
-        positions.forEach(each ->
-                each.lag().ifPresent(lag -> lags.merge(each.share().key().topic(), lag, Long::sum)));
+        positions.forEach(each -> each.lag()
+                .ifPresent(lag -> lags.merge(each.queuePartition().key().topic(), lag, Long::sum)));
         return lags;
     }
 

@@ -31,10 +31,10 @@ import java.util.function.Function;
 /** The requests of one administrative operation to coordinators and streams. Runs on the loop of its client. */
 final class GroupQueries {
     private final ClientEngine engine;
-    private final Map<String, CompletableFuture<List<Share>>> streams = new HashMap<>();
+    private final Map<String, CompletableFuture<List<QueuePartition>>> streams = new HashMap<>();
 
     /** A partition of a stream; {@code offset} is that of the position that was asked for. */
-    record Share(GroupOffset.Key key, String topicId, long startOffset, long endOffset, long offset) {}
+    record QueuePartition(GroupOffset.Key key, String topicId, long startOffset, long endOffset, long offset) {}
 
     /** Carries a failure through futures. */
     static final class Rejected extends RuntimeException {
@@ -118,16 +118,17 @@ final class GroupQueries {
     }
 
     CompletableFuture<GroupProgress> progress(GroupView group) {
-        return sharesOf(group).thenApply(shares -> GroupProgress.of(group, shares));
+        return queuePartitionsOf(group).thenApply(queuePartitions -> GroupProgress.of(group, queuePartitions));
     }
 
     /** The partitions of the streams that a group subscribes to or has offsets for. */
-    private CompletableFuture<List<Share>> sharesOf(GroupView group) {
-        return concat(group.topics(), topic -> streams.computeIfAbsent(topic, first -> shares(topic, "latest")));
+    private CompletableFuture<List<QueuePartition>> queuePartitionsOf(GroupView group) {
+        return concat(
+                group.topics(), topic -> streams.computeIfAbsent(topic, first -> queuePartitions(topic, "latest")));
     }
 
     /** The partitions of a stream; none if there is no such stream. */
-    CompletableFuture<List<Share>> shares(String topic, String position) {
+    CompletableFuture<List<QueuePartition>> queuePartitions(String topic, String position) {
         if (topic.isEmpty() || topic.length() > DestinationName.MAX_NAME_LENGTH) {
             return CompletableFuture.completedFuture(List.of()); // a member can subscribe to any name
         }
@@ -138,13 +139,14 @@ final class GroupQueries {
             }
             String id = layout.get(0).getOrDefault(AdminColumn.TOPIC_ID.key(), "");
             return admin(AdminVerb.STREAM_OFFSETS, Map.of(name, topic, AdminArgument.AT.key(), position))
-                    .thenApply(rows ->
-                            rows.stream().map(row -> share(topic, id, row)).toList());
+                    .thenApply(rows -> rows.stream()
+                            .map(row -> queuePartition(topic, id, row))
+                            .toList());
         });
     }
 
-    private static Share share(String topic, String id, Map<String, String> row) {
-        return new Share(
+    private static QueuePartition queuePartition(String topic, String id, Map<String, String> row) {
+        return new QueuePartition(
                 new GroupOffset.Key(topic, (int) number(row, AdminColumn.STREAM_PARTITION)),
                 id,
                 number(row, AdminColumn.START_OFFSET),

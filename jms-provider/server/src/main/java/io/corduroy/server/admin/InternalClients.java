@@ -6,7 +6,7 @@ import io.corduroy.client.engine.ClientEngine;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
 import io.corduroy.client.engine.admin.AdminOperation;
-import io.corduroy.client.engine.admin.Transfer;
+import io.corduroy.client.engine.admin.OutboxTransfer;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
@@ -14,8 +14,8 @@ import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.Inspection;
 import io.corduroy.protocol.operation.OperationCall;
 import io.corduroy.server.cluster.Cluster;
-import io.corduroy.server.health.Isolation;
-import io.corduroy.server.link.FrontDoor;
+import io.corduroy.server.health.IsolationNotice;
+import io.corduroy.server.link.ClientAcceptor;
 import io.corduroy.server.link.QueryHandlers;
 import io.corduroy.server.listener.LocalLink;
 import io.corduroy.transport.loop.Loop;
@@ -43,12 +43,12 @@ public final class InternalClients implements Forwarder {
 
     private final int node;
     private final Loop loop;
-    private final FrontDoor acceptor;
+    private final ClientAcceptor acceptor;
     private final LongSupplier ids;
-    private final Optional<Tunnels> tunnels;
+    private final Optional<PeerTunnels> tunnels;
     private final IntSupplier level;
     private BooleanSupplier caughtUp = () -> true;
-    private Supplier<Optional<Isolation>> isolation = Optional::empty;
+    private Supplier<Optional<IsolationNotice>> isolation = Optional::empty;
     private final Map<Purpose, Shared> shared = new EnumMap<>(Purpose.class);
 
     /**
@@ -85,19 +85,24 @@ public final class InternalClients implements Forwarder {
      *
      * @param ids random numbers
      */
-    public InternalClients(int node, Loop loop, FrontDoor acceptor, LongSupplier ids) {
+    public InternalClients(int node, Loop loop, ClientAcceptor acceptor, LongSupplier ids) {
         this(node, loop, acceptor, ids, Optional.empty(), () -> ClusterLevel.NEWEST);
     }
 
     /** For a node of a cluster. */
-    public InternalClients(int node, Loop loop, FrontDoor acceptor, LongSupplier ids, Cluster cluster) {
+    public InternalClients(int node, Loop loop, ClientAcceptor acceptor, LongSupplier ids, Cluster cluster) {
         this(node, loop, acceptor, ids, Optional.of(tunnels(loop, acceptor, cluster)), cluster::level);
         caughtUp = cluster::hasCaughtUp;
         isolation = cluster::isolation;
     }
 
     InternalClients(
-            int node, Loop loop, FrontDoor acceptor, LongSupplier ids, Optional<Tunnels> tunnels, IntSupplier level) {
+            int node,
+            Loop loop,
+            ClientAcceptor acceptor,
+            LongSupplier ids,
+            Optional<PeerTunnels> tunnels,
+            IntSupplier level) {
         this.node = node;
         this.loop = loop;
         this.acceptor = acceptor;
@@ -106,11 +111,11 @@ public final class InternalClients implements Forwarder {
         this.level = level;
     }
 
-    private static Tunnels tunnels(Loop loop, FrontDoor acceptor, Cluster cluster) {
-        Tunnels tunnels = new Tunnels(
+    private static PeerTunnels tunnels(Loop loop, ClientAcceptor acceptor, Cluster cluster) {
+        PeerTunnels tunnels = new PeerTunnels(
                 loop, cluster::sendTunnelNote, client -> LocalLink.connect(loop, acceptor.acceptInternal(), client));
         cluster.whenTunnelNote((from, note) -> {
-            if (note.remaining() < Tunnels.HEAD_BYTES) {
+            if (note.remaining() < PeerTunnels.HEAD_BYTES) {
                 throw new IllegalArgumentException("truncated tunnel message");
             }
             ByteBuffer copy =
@@ -126,7 +131,7 @@ public final class InternalClients implements Forwarder {
     }
 
     /** Present while this node is cut off from its cluster. */
-    Optional<Isolation> isolation() {
+    Optional<IsolationNotice> isolation() {
         return isolation.get();
     }
 
@@ -144,15 +149,16 @@ public final class InternalClients implements Forwarder {
     public void forward(DestinationName outbox, DestinationName target, Consumer<Optional<String>> whenEnded) {
         onLoop(ending(whenEnded), () -> {
             InternalClient client = newClient();
-            Transfer transfer = new Transfer(client.engine, outbox, target, after(client::end, ending(whenEnded)));
+            OutboxTransfer transfer =
+                    new OutboxTransfer(client.engine, outbox, target, after(client::end, ending(whenEnded)));
             client.consume(transfer::onDelivery, transfer::fail);
             client.whenOpen(Completion.of(open -> transfer.start(), transfer::fail));
         });
     }
 
     @Override
-    public void checkShare(DestinationName queue, int partition, Consumer<Optional<String>> whenEnded) {
-        run(operation -> operation.removeStrayShare(queue.name(), partition), ending(whenEnded));
+    public void checkQueuePartition(DestinationName queue, int partition, Consumer<Optional<String>> whenEnded) {
+        run(operation -> operation.removeStrayQueuePartition(queue.name(), partition), ending(whenEnded));
     }
 
     @Override
@@ -162,7 +168,7 @@ public final class InternalClients implements Forwarder {
                 Purpose.CONFIRMATIONS,
                 (engine, done) -> new AdminOperation(engine, done)
                         .withTimer(loop::schedule)
-                        .confirmShare(name, partition, create),
+                        .confirmQueuePartition(name, partition, create),
                 Completion.of(
                         rows -> whenEnded.accept(Optional.of(rows.get(0))),
                         failure -> whenEnded.accept(
@@ -185,8 +191,8 @@ public final class InternalClients implements Forwarder {
     }
 
     @Override
-    public void openShares(DestinationName name, Consumer<Reply> whenEnded) {
-        run(operation -> operation.openShares(name), replying(whenEnded));
+    public void openQueuePartitions(DestinationName name, Consumer<Reply> whenEnded) {
+        run(operation -> operation.openQueuePartitions(name), replying(whenEnded));
     }
 
     private static Completion<List<Map<String, String>>> replying(Consumer<Reply> whenEnded) {
@@ -196,9 +202,9 @@ public final class InternalClients implements Forwarder {
     }
 
     @Override
-    public void readFullestShare(DestinationName queue, Consumer<Optional<Map<String, String>>> whenEnded) {
+    public void readFullestQueuePartition(DestinationName queue, Consumer<Optional<Map<String, String>>> whenEnded) {
         run(
-                operation -> operation.statFullestShare(queue),
+                operation -> operation.statFullestQueuePartition(queue),
                 Completion.of(
                         rows -> whenEnded.accept(Optional.of(rows.get(0))),
                         failure -> whenEnded.accept(Optional.empty())));

@@ -3,7 +3,7 @@ package io.corduroy.server.admin;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
 import io.corduroy.protocol.ErrorCode;
-import io.corduroy.server.health.Isolation;
+import io.corduroy.server.health.IsolationNotice;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -29,7 +29,7 @@ final class IsolationWatch<T> implements Completion<T> {
         this.completion = completion;
     }
 
-    static Failure refusal(Isolation why) {
+    static Failure refusal(IsolationNotice why) {
         return Failure.refused(ErrorCode.RESOURCE_EXHAUSTED, why.refusal());
     }
 

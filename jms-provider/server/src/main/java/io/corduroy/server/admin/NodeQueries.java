@@ -20,11 +20,11 @@ import java.util.concurrent.Semaphore;
 public final class NodeQueries {
     private static final int MAX_PENDING = 256;
 
-    private final LinkContext.ClusterDoor cluster;
+    private final LinkContext.ClusterAcceptor cluster;
     private final InternalClients clients;
     private final Semaphore pending = new Semaphore(MAX_PENDING);
 
-    NodeQueries(LinkContext.ClusterDoor cluster, InternalClients clients) {
+    NodeQueries(LinkContext.ClusterAcceptor cluster, InternalClients clients) {
         this.cluster = cluster;
         this.clients = clients;
     }

@@ -6,8 +6,8 @@ import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.group.GroupView;
+import io.corduroy.server.admin.GroupQueries.QueuePartition;
 import io.corduroy.server.admin.GroupQueries.Rejected;
-import io.corduroy.server.admin.GroupQueries.Share;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,7 +26,7 @@ final class UnreadRecords {
     private final Permissions user;
     private final String userName;
     private final String topic;
-    private final Set<Share> read = new HashSet<>();
+    private final Set<QueuePartition> read = new HashSet<>();
 
     UnreadRecords(GroupQueries queries, AdminRequest request, Permissions user, String userName) {
         this.queries = queries;
@@ -43,29 +43,31 @@ final class UnreadRecords {
         AdminRequest deletion = new AdminRequest(request.verb(), arguments);
         return request.flag(AdminArgument.FORCE) || request.flag(AdminArgument.UNREAD)
                 ? CompletableFuture.completedFuture(deletion)
-                : sharesWithRecords().thenCompose(this::checkShares).thenApply(done -> deletion);
+                : queuePartitionsWithRecords()
+                        .thenCompose(this::checkQueuePartitions)
+                        .thenApply(done -> deletion);
     }
 
-    private CompletableFuture<List<Share>> sharesWithRecords() {
-        return queries.shares(topic, "latest")
+    private CompletableFuture<List<QueuePartition>> queuePartitionsWithRecords() {
+        return queries.queuePartitions(topic, "latest")
                 .thenApply(all -> all.stream()
-                        .filter(share -> share.startOffset() < share.endOffset())
+                        .filter(queuePartition -> queuePartition.startOffset() < queuePartition.endOffset())
                         .toList());
     }
 
-    private CompletableFuture<Void> checkShares(List<Share> shares) {
-        if (shares.isEmpty()) {
+    private CompletableFuture<Void> checkQueuePartitions(List<QueuePartition> queuePartitions) {
+        if (queuePartitions.isEmpty()) {
             return CompletableFuture.allOf();
         }
         return queries.eachGroup(queries.partitions(), group -> {
-                    checkGroup(group, shares);
+                    checkGroup(group, queuePartitions);
                     return CompletableFuture.completedFuture(List.of());
                 })
-                .thenCompose(done -> sharesWithRecords()) // records may have arrived meanwhile
+                .thenCompose(done -> queuePartitionsWithRecords()) // records may have arrived meanwhile
                 .thenAccept(current -> {
                     long count = current.stream()
-                            .filter(share -> !read.contains(share))
-                            .mapToLong(share -> share.endOffset() - share.startOffset())
+                            .filter(queuePartition -> !read.contains(queuePartition))
+                            .mapToLong(queuePartition -> queuePartition.endOffset() - queuePartition.startOffset())
                             .sum();
                     if (count > 0) {
                         throw refusal(count + " records that no group has read");
@@ -73,11 +75,11 @@ final class UnreadRecords {
                 });
     }
 
-    private void checkGroup(GroupView group, List<Share> shares) {
+    private void checkGroup(GroupView group, List<QueuePartition> queuePartitions) {
         if (!group.topics().contains(topic)) {
             return;
         }
-        GroupProgress progress = GroupProgress.of(group, shares);
+        GroupProgress progress = GroupProgress.of(group, queuePartitions);
         long lag = progress.lagByTopic().getOrDefault(topic, 0L);
         if (lag > 0) {
             throw refusal(lag + " records that " + nameOf(group) + " has not read");
@@ -85,7 +87,7 @@ final class UnreadRecords {
         if (group.withOffsets(List.of()).topics().contains(topic)) {
             throw refusal("running consumers of " + nameOf(group));
         }
-        progress.positions().forEach(each -> read.add(each.share()));
+        progress.positions().forEach(each -> read.add(each.queuePartition()));
     }
 
     private String nameOf(GroupView group) {

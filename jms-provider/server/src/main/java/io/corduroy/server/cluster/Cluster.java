@@ -3,33 +3,33 @@ package io.corduroy.server.cluster;
 import io.corduroy.broker.PartitionEngine;
 import io.corduroy.broker.PartitionMessage;
 import io.corduroy.broker.PartitionMessageCodec;
-import io.corduroy.broker.Replication;
+import io.corduroy.broker.ReplicationStatus;
 import io.corduroy.log.OpenedLog;
 import io.corduroy.log.storage.Storage;
-import io.corduroy.metadata.ClusterImage.Partition;
 import io.corduroy.metadata.ClusterImage;
+import io.corduroy.metadata.ClusterImage.Partition;
 import io.corduroy.metadata.PartitionCounts;
-import io.corduroy.metadata.Placement;
+import io.corduroy.metadata.ReplicaPlacement;
 import io.corduroy.metadata.Report;
-import io.corduroy.protocol.MetadataImage.PartitionInfo;
 import io.corduroy.protocol.MetadataImage;
+import io.corduroy.protocol.MetadataImage.PartitionInfo;
 import io.corduroy.replication.PeerMessage;
 import io.corduroy.replication.Release;
 import io.corduroy.replication.ReplicaConfig;
 import io.corduroy.replication.wire.PeerFrame.Hello;
-import io.corduroy.server.config.Durability;
+import io.corduroy.server.config.DurabilityMode;
 import io.corduroy.server.config.ListenAddress;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.config.Settings;
 import io.corduroy.server.health.ClockSkew;
-import io.corduroy.server.health.Isolation;
+import io.corduroy.server.health.IsolationNotice;
 import io.corduroy.server.health.PeerProblems;
 import io.corduroy.server.health.Problem;
-import io.corduroy.server.link.LinkContext.ClusterDoor;
+import io.corduroy.server.link.LinkContext.ClusterAcceptor;
 import io.corduroy.server.partition.DiskThreads;
 import io.corduroy.server.partition.LogHolder;
 import io.corduroy.server.partition.LoopTasks;
-import io.corduroy.server.partition.Neighbours;
+import io.corduroy.server.partition.PartitionRouter;
 import io.corduroy.server.partition.PartitionRunner;
 import io.corduroy.transport.loop.Loop;
 import java.io.IOException;
@@ -75,9 +75,9 @@ public final class Cluster implements AutoCloseable {
     private final String zone;
     private final Release release;
     private final LocalReplicas replicas;
-    private final Neighbours neighbours;
+    private final PartitionRouter router;
     private final List<PartitionRunner> runners;
-    private final Peers peers;
+    private final PeerTransport peers;
     private final ReplicaMonitor monitor;
     private final MetadataPartition zero;
     private final FormerMembership formerMembership;
@@ -88,11 +88,11 @@ public final class Cluster implements AutoCloseable {
     private final MissedLeaders missedLeaders = new MissedLeaders();
     private final ClusterGrowth growth;
     private final RemoteBackupLogs distantLogs;
-    private final Surroundings.Watch watch;
+    private final ClusterEnvironment.Watch watch;
     private final LiveNodes liveNodes;
     private final PeerProblems peerProblems = new PeerProblems();
     private final ClockSkew skew = new ClockSkew();
-    private final Surroundings around;
+    private final ClusterEnvironment around;
 
     private volatile ClusterImage image = ClusterImage.EMPTY;
 
@@ -111,7 +111,7 @@ public final class Cluster implements AutoCloseable {
 
     /** Opens a partition's logs and creates its engine. */
     public interface Opening {
-        Opened open(NodeConfig config, Storage storage, PartitionRunner runner, Replication replication)
+        Opened open(NodeConfig config, Storage storage, PartitionRunner runner, ReplicationStatus replication)
                 throws IOException;
     }
 
@@ -121,18 +121,18 @@ public final class Cluster implements AutoCloseable {
     /**
      * Opens this node's replicas as followers and joins the cluster. Does not wait for a leader.
      *
-     * @param initial the runners of the partitions that {@code neighbours} counts as created
+     * @param initial the runners of the partitions that {@code router} counts as created
      * @throws IOException if a log or an address cannot be used
      */
     public Cluster(
             NodeConfig config,
             int node,
             List<PartitionRunner> initial,
-            Neighbours neighbours,
+            PartitionRouter router,
             DiskThreads disks,
             Storage storage,
             Opening opening,
-            Surroundings around,
+            ClusterEnvironment around,
             Optional<PartitionHost> host)
             throws IOException {
         this.node = node;
@@ -140,15 +140,15 @@ public final class Cluster implements AutoCloseable {
         this.around = around;
         incarnation = around.nowMs();
         zone = config.get(Settings.NODE_ZONE);
-        this.neighbours = neighbours;
+        this.router = router;
         runners = new CopyOnWriteArrayList<>(initial);
-        int hashModulus = neighbours.counts().hashModulus();
+        int hashModulus = router.counts().hashModulus();
         Map<Integer, ListenAddress> nodes = config.get(Settings.CLUSTER_NODES);
         List<Integer> numbers = List.copyOf(new TreeMap<>(nodes).keySet());
-        NavigableMap<Integer, List<Integer>> placement = Placement.spread(hashModulus, numbers);
+        NavigableMap<Integer, List<Integer>> placement = ReplicaPlacement.spread(hashModulus, numbers);
         ReplicaConfig replication = around.replication()
                 .withCopying(config.get(Settings.CLUSTER_KEEP_FOR_ABSENT), config.get(Settings.CLUSTER_COPY_RATE));
-        ReplicaConfig ofMessages = config.get(Settings.LOG_DURABILITY) == Durability.REPLICATED
+        ReplicaConfig ofMessages = config.get(Settings.LOG_DURABILITY) == DurabilityMode.REPLICATED
                 ? replication.vouchingForWritten()
                 : replication;
         peerAddress = Objects.requireNonNull(nodes.get(node)).toString();
@@ -157,8 +157,8 @@ public final class Cluster implements AutoCloseable {
                 release, 0, config.get(Settings.CLUSTER_NAME), node, hashModulus, incarnation, peerAddress, 0);
         peers = around.peers(hello, nodes, new PeerListener());
         Loop loop = runners.get(0).loop();
-        distantLogs = new RemoteBackupLogs(neighbours.ownLogs(), peers, loop);
-        neighbours.fence().shareWith(() -> peers.noteAll(FENCED, ByteBuffer.allocate(0)));
+        distantLogs = new RemoteBackupLogs(router.ownLogs(), peers, loop);
+        router.fence().shareWith(() -> peers.noteAll(FENCED, ByteBuffer.allocate(0)));
         ScrubBudget budget = new ScrubBudget(
                 config.get(Settings.CLUSTER_SCRUB_RATE), config.get(Settings.CLUSTER_SCRUB_INTERVAL), loop.nowNs());
         QuorumContact contact = new QuorumContact(node, around.nowMs(), loop.nowNs());
@@ -172,7 +172,7 @@ public final class Cluster implements AutoCloseable {
                 storage,
                 loop,
                 disks,
-                neighbours.disk(),
+                router.disk(),
                 monitor,
                 around,
                 this::report,
@@ -180,7 +180,7 @@ public final class Cluster implements AutoCloseable {
         liveNodes = new LiveNodes(monitor, loop, () -> image, zero::onView);
         found = zero.found();
         formerMembership = new FormerMembership(node, incarnation, found);
-        growth = new ClusterGrowth(runners, neighbours, disks, host, zero::propose);
+        growth = new ClusterGrowth(runners, router, disks, host, zero::propose);
         desk = new ClusterAdmin(
                 () -> image,
                 this::health,
@@ -198,7 +198,7 @@ public final class Cluster implements AutoCloseable {
                             (of, others) -> opening.open(config, storage, of, others),
                             runner,
                             disks,
-                            neighbours.disk(),
+                            router.disk(),
                             files,
                             monitor,
                             around,
@@ -208,7 +208,7 @@ public final class Cluster implements AutoCloseable {
                 });
         replicas.openFound(found);
         onImage(zero.image());
-        neighbours.speakTo(new Neighbours.Elsewhere() {
+        router.speakTo(new PartitionRouter.Elsewhere() {
             @Override
             public boolean tell(int partition, PartitionMessage message) {
                 return Cluster.this.tell(partition, message);
@@ -246,7 +246,7 @@ public final class Cluster implements AutoCloseable {
 
     // Messages from peers
 
-    private final class PeerListener implements Peers.Listener {
+    private final class PeerListener implements PeerTransport.Listener {
         @Override
         public void onMessage(int from, int partition, PeerMessage message) {
             if (partition == MetadataPartition.NUMBER) {
@@ -264,11 +264,11 @@ public final class Cluster implements AutoCloseable {
             } else if (subject == MetadataPartition.PROPOSAL) {
                 zero.onProposal(text);
             } else if (subject == TO_PARTITION) {
-                neighbours.hear(text.getInt(), PartitionMessageCodec.decode(text));
+                router.hear(text.getInt(), PartitionMessageCodec.decode(text));
             } else if (subject == TUNNEL) {
                 tunnels.accept(from, text);
             } else if (subject == FENCED) {
-                neighbours.fence().onNotice(runners.get(0).loop());
+                router.fence().onNotice(runners.get(0).loop());
             } else if (subject == PeerProblems.SUBJECT) {
                 peerProblems.onNote(from, text, nowNs());
             } else if (subject == ClockSkew.SUBJECT) {
@@ -358,7 +358,7 @@ public final class Cluster implements AutoCloseable {
                 release,
                 listeners,
                 zone,
-                neighbours.disk().condition(),
+                router.disk().condition(),
                 ready);
     }
 
@@ -436,7 +436,7 @@ public final class Cluster implements AutoCloseable {
     }
 
     /** Present if the cluster has formed, and this node is cut off from it. Does not block. */
-    public Optional<Isolation> isolation() {
+    public Optional<IsolationNotice> isolation() {
         return monitor.contact
                 .isolation(zero.voters(), nowNs())
                 .filter(why -> why.isRemoved() || (zero.leader() < 0 && (image.id() != 0 || found.id() != 0)));
@@ -467,9 +467,9 @@ public final class Cluster implements AutoCloseable {
      */
     public List<Problem> problems(Set<Integer> configured) {
         List<Problem> problems = new ArrayList<>();
-        Optional<Isolation> isolation = isolation();
+        Optional<IsolationNotice> isolation = isolation();
         isolation.ifPresent(why -> problems.add(new Problem(node, why.kind(), why.detail())));
-        if (isolation.filter(Isolation::isRemoved).isPresent()) {
+        if (isolation.filter(IsolationNotice::isRemoved).isPresent()) {
             return problems;
         }
         problems.addAll(ReplicaProblems.of(node, configured, observed(), health()));
@@ -500,7 +500,7 @@ public final class Cluster implements AutoCloseable {
     }
 
     /** The handler of cluster administration commands. */
-    public ClusterDoor desk() {
+    public ClusterAcceptor desk() {
         return new IsolatedCommands(node, desk, this::isolation, this::observed);
     }
 
@@ -531,7 +531,7 @@ public final class Cluster implements AutoCloseable {
 
     /** Lists all active partitions, even those that the metadata does not describe yet. */
     private MetadataImage forClients(ClusterImage from) {
-        PartitionCounts counts = neighbours.counts();
+        PartitionCounts counts = router.counts();
         List<PartitionInfo> infos = new ArrayList<>();
         for (int number = 1; number <= counts.active(); number++) {
             Partition partition = from.partitions().get(number);
@@ -563,9 +563,9 @@ public final class Cluster implements AutoCloseable {
     /** Why this node rejects clients; empty if it is in contact with the metadata leader. With zones, there can be a
      * leader long before the cluster has formed. */
     public Optional<String> elsewhere() {
-        Optional<Isolation> removal = isolation().filter(Isolation::isRemoved);
+        Optional<IsolationNotice> removal = isolation().filter(IsolationNotice::isRemoved);
         if (removal.isPresent()) {
-            return removal.map(Isolation::refusal);
+            return removal.map(IsolationNotice::refusal);
         }
         if (!zone.isEmpty() && image.id() == 0) {
             return Optional.of(

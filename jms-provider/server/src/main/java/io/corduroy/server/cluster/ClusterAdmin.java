@@ -3,19 +3,19 @@ package io.corduroy.server.cluster;
 import io.corduroy.metadata.ClusterImage;
 import io.corduroy.metadata.ClusterImage.Node;
 import io.corduroy.metadata.ClusterImage.Partition;
-import io.corduroy.metadata.Fact;
-import io.corduroy.metadata.Fact.Draining;
-import io.corduroy.metadata.Fact.Leaving;
-import io.corduroy.metadata.Fact.Placed;
-import io.corduroy.metadata.Fact.Rebalancing;
-import io.corduroy.metadata.Fact.Upgraded;
+import io.corduroy.metadata.MetadataRecord;
+import io.corduroy.metadata.MetadataRecord.Draining;
+import io.corduroy.metadata.MetadataRecord.Leaving;
+import io.corduroy.metadata.MetadataRecord.Placed;
+import io.corduroy.metadata.MetadataRecord.Rebalancing;
+import io.corduroy.metadata.MetadataRecord.Upgraded;
 import io.corduroy.metadata.PartitionCounts;
 import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.InvalidArgumentException;
 import io.corduroy.replication.Release;
-import io.corduroy.server.link.LinkContext.ClusterDoor;
+import io.corduroy.server.link.LinkContext.ClusterAcceptor;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -36,13 +36,13 @@ import java.util.function.Supplier;
  * Executes cluster administration commands. Queries read this node's metadata image; changes are proposed to the
  * controller. Thread-safe.
  */
-final class ClusterAdmin implements ClusterDoor {
+final class ClusterAdmin implements ClusterAcceptor {
     /** How long a command waits for its change to be committed. */
     static final int DECISION_TIMEOUT_S = 5;
 
     private final Supplier<ClusterImage> image;
     private final Supplier<ClusterHealth> health;
-    private final Consumer<Fact> propose;
+    private final Consumer<MetadataRecord> propose;
     private final Executor timeoutScheduler;
     private final Queue<Waiting> waiting = new ConcurrentLinkedQueue<>();
 
@@ -52,7 +52,10 @@ final class ClusterAdmin implements ClusterDoor {
      * @param timeout runs a task after {@link #DECISION_TIMEOUT_S}
      */
     ClusterAdmin(
-            Supplier<ClusterImage> image, Supplier<ClusterHealth> health, Consumer<Fact> propose, Executor timeout) {
+            Supplier<ClusterImage> image,
+            Supplier<ClusterHealth> health,
+            Consumer<MetadataRecord> propose,
+            Executor timeout) {
         this.image = image;
         this.health = health;
         this.propose = propose;
@@ -178,13 +181,13 @@ final class ClusterAdmin implements ClusterDoor {
 
     private CompletableFuture<List<Map<String, String>>> grow(PartitionCounts wanted) {
         return proposeAndAwait(
-                new Fact.Grown(wanted),
+                new MetadataRecord.Grown(wanted),
                 newer -> newer.counts().map(PartitionCounts::created).orElse(0) >= wanted.created());
     }
 
     private CompletableFuture<List<Map<String, String>>> setReplicationFactor(int factor) {
         return proposeAndAwait(
-                new Fact.ReplicationFactor(factor),
+                new MetadataRecord.ReplicationFactor(factor),
                 newer -> newer.settings().replicationFactor().orElse(0) == factor
                         && (newer.rebalancing()
                                 || newer.awaitingReplicationFactor().isEmpty()));
@@ -192,7 +195,7 @@ final class ClusterAdmin implements ClusterDoor {
 
     private CompletableFuture<List<Map<String, String>>> setLeaderZone(String zone) {
         return proposeAndAwait(
-                new Fact.LeaderZone(zone),
+                new MetadataRecord.LeaderZone(zone),
                 newer -> newer.zones().leaderZone().equals(zone) && (newer.rebalancing() || newer.isBalanced()));
     }
 
@@ -293,7 +296,8 @@ final class ClusterAdmin implements ClusterDoor {
 
     // Waiting for the commit
 
-    private CompletableFuture<List<Map<String, String>>> proposeAndAwait(Fact wanted, Predicate<ClusterImage> isSo) {
+    private CompletableFuture<List<Map<String, String>>> proposeAndAwait(
+            MetadataRecord wanted, Predicate<ClusterImage> isSo) {
         Waiting one = new Waiting(isSo, new CompletableFuture<>());
         waiting.add(one);
         propose.accept(wanted);

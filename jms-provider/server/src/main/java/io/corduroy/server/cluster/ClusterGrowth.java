@@ -1,11 +1,11 @@
 package io.corduroy.server.cluster;
 
 import io.corduroy.metadata.ClusterImage;
-import io.corduroy.metadata.Fact;
+import io.corduroy.metadata.MetadataRecord;
 import io.corduroy.metadata.PartitionCounts;
 import io.corduroy.server.partition.DiskThreads;
-import io.corduroy.server.partition.Neighbours;
 import io.corduroy.server.partition.PartitionActivation;
+import io.corduroy.server.partition.PartitionRouter;
 import io.corduroy.server.partition.PartitionRunner;
 import java.io.IOException;
 import java.util.List;
@@ -19,38 +19,38 @@ final class ClusterGrowth {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterGrowth.class);
 
     private final List<PartitionRunner> runners;
-    private final Neighbours neighbours;
+    private final PartitionRouter router;
     private final DiskThreads disks;
     private final Optional<PartitionHost> host;
-    private final Consumer<Fact> propose;
+    private final Consumer<MetadataRecord> propose;
     private final PartitionActivation activation;
     private volatile ClusterImage image = ClusterImage.EMPTY;
 
     ClusterGrowth(
             List<PartitionRunner> runners,
-            Neighbours neighbours,
+            PartitionRouter router,
             DiskThreads disks,
             Optional<PartitionHost> host,
-            Consumer<Fact> propose) {
+            Consumer<MetadataRecord> propose) {
         this.runners = runners;
-        this.neighbours = neighbours;
+        this.router = router;
         this.disks = disks;
         this.host = host;
         this.propose = propose;
-        activation = new PartitionActivation(runners.get(0), neighbours, this::activate);
+        activation = new PartitionActivation(runners.get(0), router, this::activate);
     }
 
     /** Called before the rest of the node sees the image. */
     void onImage(ClusterImage newer) {
         image = newer;
         PartitionCounts counts =
-                newer.settings().counts().map(neighbours.counts()::merge).orElse(neighbours.counts());
-        if (!counts.equals(neighbours.counts())) {
+                newer.settings().counts().map(router.counts()::merge).orElse(router.counts());
+        if (!counts.equals(router.counts())) {
             while (runners.size() < counts.created()) {
                 runners.add(host.orElseThrow(() -> new IllegalStateException("this node cannot add partitions"))
                         .add(runners.size() + 1));
             }
-            neighbours.grow(counts);
+            router.grow(counts);
             LOG.info("partition count changed: created={} active={}", counts.created(), counts.active());
             disks.background().submit(this::tryStore);
         }
@@ -63,7 +63,7 @@ final class ClusterGrowth {
      */
     synchronized void store() throws IOException {
         if (host.isPresent()) {
-            host.get().store(neighbours.counts());
+            host.get().store(router.counts());
         }
     }
 
@@ -77,13 +77,13 @@ final class ClusterGrowth {
 
     /** Clients need a partition's log ID, which its first leader chooses. */
     private void activate(int prepared) {
-        PartitionCounts counts = neighbours.counts();
+        PartitionCounts counts = router.counts();
         int active = counts.active();
         while (active < prepared && hasBeenLed(active + 1)) {
             active++;
         }
         if (active > counts.active()) {
-            propose.accept(new Fact.Grown(counts.withActive(active)));
+            propose.accept(new MetadataRecord.Grown(counts.withActive(active)));
         }
     }
 

@@ -35,14 +35,14 @@ public enum DirectoryMark {
     public void set(Storage directory) throws IOException {
         if (!isIn(directory)) {
             try (LogFile created = directory.create(file)) {
-                created.force();
+                created.fsync();
             }
-            directory.forceDirectory();
+            directory.fsyncDirectory();
         }
     }
 
     public void clear(Storage directory) throws IOException {
         directory.delete(file);
-        directory.forceDirectory();
+        directory.fsyncDirectory();
     }
 }

@@ -2,7 +2,7 @@ package io.corduroy.server.cluster;
 
 import io.corduroy.metadata.ClusterImage;
 import io.corduroy.metadata.ClusterImage.Partition;
-import io.corduroy.metadata.Fact.Leads;
+import io.corduroy.metadata.MetadataRecord.Leads;
 import io.corduroy.replication.FollowerProgress;
 import io.corduroy.server.cluster.ClusterHealth.PartitionHealth;
 import io.corduroy.server.cluster.ClusterHealth.ReplicaHealth;

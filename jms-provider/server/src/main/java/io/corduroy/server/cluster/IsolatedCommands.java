@@ -5,8 +5,8 @@ import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.InvalidArgumentException;
-import io.corduroy.server.health.Isolation;
-import io.corduroy.server.link.LinkContext.ClusterDoor;
+import io.corduroy.server.health.IsolationNotice;
+import io.corduroy.server.link.LinkContext.ClusterAcceptor;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -23,22 +23,22 @@ import java.util.function.Supplier;
  * @param observed the last metadata, corrected by what the node sees itself
  */
 record IsolatedCommands(
-        int node, ClusterAdmin admin, Supplier<Optional<Isolation>> state, Supplier<ClusterImage> observed)
-        implements ClusterDoor {
+        int node, ClusterAdmin admin, Supplier<Optional<IsolationNotice>> state, Supplier<ClusterImage> observed)
+        implements ClusterAcceptor {
     @Override
     public int level() {
         return admin.level();
     }
 
     @Override
-    public Optional<Isolation> isolation() {
+    public Optional<IsolationNotice> isolation() {
         return state.get();
     }
 
     @Override
     public CompletionStage<List<Map<String, String>>> administer(AdminRequest request) throws InvalidArgumentException {
-        Optional<Isolation> isolation = isolation();
-        if (isolation.filter(Isolation::isRemoved).isPresent()) {
+        Optional<IsolationNotice> isolation = isolation();
+        if (isolation.filter(IsolationNotice::isRemoved).isPresent()) {
             return switch (request.verb()) {
                 case CLUSTER_STATUS -> CompletableFuture.completedFuture(List.of(removedRow()));
                 // The cluster removes a node after its last move. "cluster leave" waits for this list to be empty.
@@ -51,7 +51,7 @@ record IsolatedCommands(
         if (isolation.isPresent() && request.verb() == AdminVerb.CLUSTER_MOVES) {
             List<Map<String, String>> moves = new ArrayList<>(ClusterTables.moves(observed.get()));
             if (!moves.isEmpty()) {
-                moves.add(ClusterTables.row("the progress is unknown, because " + Isolation.NO_QUORUM, ""));
+                moves.add(ClusterTables.row("the progress is unknown, because " + IsolationNotice.NO_QUORUM, ""));
             }
             return CompletableFuture.completedFuture(moves);
         }

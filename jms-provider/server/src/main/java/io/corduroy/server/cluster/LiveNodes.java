@@ -16,7 +16,7 @@ final class LiveNodes {
     private static final int LOOK_MS = 100;
 
     private final Loop loop;
-    private final Peers peers;
+    private final PeerTransport peers;
     private final QuorumContact contact;
     private final Supplier<ClusterImage> image;
     private final Consumer<List<Integer>> whenChanged;
@@ -36,7 +36,7 @@ final class LiveNodes {
     }
 
     /** Begins to look at the links. Any thread. */
-    void start(Surroundings.Watch watch) {
+    void start(ClusterEnvironment.Watch watch) {
         LoopTasks.schedule(loop, LOOK_MS, () -> {
             start(watch); // first, so that a failure does not end the series
             compare();

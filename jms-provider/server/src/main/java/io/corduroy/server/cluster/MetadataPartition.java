@@ -9,15 +9,15 @@ import io.corduroy.log.ReadTask;
 import io.corduroy.log.ReceivedCopy;
 import io.corduroy.log.storage.Storage;
 import io.corduroy.metadata.ClusterImage;
-import io.corduroy.metadata.Fact;
+import io.corduroy.metadata.MetadataRecord;
 import io.corduroy.metadata.MetadataReplica;
-import io.corduroy.metadata.Placement;
+import io.corduroy.metadata.ReplicaPlacement;
 import io.corduroy.metadata.Report;
 import io.corduroy.replication.Membership;
 import io.corduroy.replication.PeerMessage;
-import io.corduroy.replication.Promise;
 import io.corduroy.replication.Release;
 import io.corduroy.replication.ReplicaConfig;
+import io.corduroy.replication.StoredVote;
 import io.corduroy.server.config.ConfigException;
 import io.corduroy.server.disk.DiskWatch;
 import io.corduroy.server.partition.DiskThreads;
@@ -68,10 +68,10 @@ final class MetadataPartition implements MetadataReplica.Outbox, ReplicaRepair.O
     private final ReplicaDisk disk;
     private final DiskThreads disks;
     private final DiskWatch diskWatch;
-    private final Peers peers;
+    private final PeerTransport peers;
     private final QuorumContact contact;
     private final ReplicaRepair repair;
-    private final Surroundings around;
+    private final ClusterEnvironment around;
     private final Loop loop;
     private final Supplier<Report> report;
     private final Consumer<ClusterImage> whenChanged;
@@ -109,7 +109,7 @@ final class MetadataPartition implements MetadataReplica.Outbox, ReplicaRepair.O
             DiskThreads disks,
             DiskWatch diskWatch,
             ReplicaMonitor monitor,
-            Surroundings around,
+            ClusterEnvironment around,
             Supplier<Report> report,
             Consumer<ClusterImage> whenChanged)
             throws IOException {
@@ -127,7 +127,7 @@ final class MetadataPartition implements MetadataReplica.Outbox, ReplicaRepair.O
         this.whenChanged = whenChanged;
         this.storage = storage.directory("partition-" + NUMBER);
         disk = new ReplicaDisk(NUMBER, this.storage, around::newIdentity, disks, loop);
-        List<Integer> founders = Placement.voters(nodes);
+        List<Integer> founders = ReplicaPlacement.voters(nodes);
         complaintNs = loop.nowNs() + NO_LEADER_WARNING_NS;
         reportedNs = loop.nowNs();
         first = new Membership(
@@ -138,7 +138,8 @@ final class MetadataPartition implements MetadataReplica.Outbox, ReplicaRepair.O
         try {
             attach(openIfReadable());
         } catch (IOException e) {
-            repair.onUnreadable(Damage.of(e).filter(damage -> nodes.size() > 1).orElseThrow(() -> e));
+            repair.onUnreadable(
+                    DamageLocation.of(e).filter(damage -> nodes.size() > 1).orElseThrow(() -> e));
         }
     }
 
@@ -176,11 +177,11 @@ final class MetadataPartition implements MetadataReplica.Outbox, ReplicaRepair.O
 
     private MetadataReplica openReplica() throws IOException {
         repair.beforeOpen();
-        Promise vote = disk.readVote();
+        StoredVote vote = disk.readVote();
         return new MetadataReplica(
                 node,
                 config,
-                PartitionLog.openReplica(storage, around.logOfFacts()),
+                PartitionLog.openReplica(storage, around.metadataLogConfig()),
                 first,
                 placement,
                 vote,
@@ -298,7 +299,7 @@ final class MetadataPartition implements MetadataReplica.Outbox, ReplicaRepair.O
     }
 
     /** Proposes a metadata record to the leader; drops it if there is none. Any thread. */
-    void propose(Fact record) {
+    void propose(MetadataRecord record) {
         disk.onLoop(() -> {
             if (leader == node) {
                 withReplica(mine -> mine.propose(record, nowMs(), loop.nowNs()));
@@ -310,7 +311,7 @@ final class MetadataPartition implements MetadataReplica.Outbox, ReplicaRepair.O
 
     /** Handles a proposal that another node forwarded. Any thread. */
     void onProposal(ByteBuffer text) {
-        Fact record = Fact.decode(text);
+        MetadataRecord record = MetadataRecord.decode(text);
         disk.onLoop(() -> withReplica(mine -> mine.propose(record, nowMs(), loop.nowNs())));
     }
 
@@ -394,7 +395,7 @@ final class MetadataPartition implements MetadataReplica.Outbox, ReplicaRepair.O
     }
 
     @Override
-    public void save(Promise vote) {
+    public void save(StoredVote vote) {
         MetadataReplica asking = replica;
         disk.save(vote, () -> withSameReplica(asking, mine -> mine.onSaved(vote, nowMs(), loop.nowNs())), this::fail);
     }
@@ -512,7 +513,7 @@ final class MetadataPartition implements MetadataReplica.Outbox, ReplicaRepair.O
 
     @Override
     public void onReopenFailed(Exception cause) {
-        Damage.of(cause).ifPresentOrElse(repair::onUnreadable, () -> fail(cause));
+        DamageLocation.of(cause).ifPresentOrElse(repair::onUnreadable, () -> fail(cause));
     }
 
     /**

@@ -2,7 +2,7 @@ package io.corduroy.server.cluster;
 
 import io.corduroy.metadata.ClusterImage;
 import io.corduroy.metadata.ClusterImage.Partition;
-import io.corduroy.metadata.Fact.Leads;
+import io.corduroy.metadata.MetadataRecord.Leads;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -4,16 +4,16 @@ import io.corduroy.metadata.ClusterImage;
 import io.corduroy.metadata.Controller;
 import io.corduroy.replication.PeerMessage;
 import io.corduroy.replication.wire.PeerCodec;
+import io.corduroy.replication.wire.PeerFrame;
 import io.corduroy.replication.wire.PeerFrame.Hello;
 import io.corduroy.replication.wire.PeerFrame.Note;
 import io.corduroy.replication.wire.PeerFrame.Refused;
 import io.corduroy.replication.wire.PeerFrame.Said;
-import io.corduroy.replication.wire.PeerFrame;
 import io.corduroy.server.config.ListenAddress;
-import io.corduroy.server.link.DescriptorShares;
+import io.corduroy.server.link.DescriptorLimits;
 import io.corduroy.server.partition.LoopTasks;
-import io.corduroy.transport.CloseReason.Kind;
 import io.corduroy.transport.CloseReason;
+import io.corduroy.transport.CloseReason.Kind;
 import io.corduroy.transport.GuestProtocol;
 import io.corduroy.transport.Link;
 import io.corduroy.transport.LinkHandler;
@@ -45,7 +45,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A frame that cannot be sent is dropped; replicas retransmit. Any thread may send.
  */
-final class PeerLinks implements Peers, PeerPort {
+final class PeerLinks implements PeerTransport, PeerPort {
     private static final Logger LOG = LoggerFactory.getLogger(PeerLinks.class);
     private static final int RETRY_MS = 200;
     /** The heartbeat interval of both ends. */
@@ -168,7 +168,7 @@ final class PeerLinks implements Peers, PeerPort {
 
     @Override
     public void listen() throws IOException {
-        int share = DescriptorShares.ofProcess().serviceSockets();
+        int share = DescriptorLimits.ofProcess().serviceSockets();
         SocketLimit sockets = new SocketLimit(() -> share + outgoing.size());
         listening = transport.listen(
                 loops, new InetSocketAddress(own.host(), own.port()), null, sockets, link -> new Incoming());
@@ -371,7 +371,7 @@ final class PeerLinks implements Peers, PeerPort {
 
         @Override
         public void onClosed(Link<PeerFrame> link, CloseReason reason) {
-            boolean strange = reason.kind() == Kind.TLS_FAILED || reason.kind() == Kind.STRANGER;
+            boolean strange = reason.kind() == Kind.TLS_FAILED || reason.kind() == Kind.UNAUTHENTICATED;
             boolean distrust = strange || !refusal.isEmpty();
             if (strange && !closed) {
                 LOG.warn(

@@ -5,12 +5,12 @@ import io.corduroy.server.config.ListenAddress;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.config.Settings;
 import io.corduroy.transport.LinkOptions;
-import io.corduroy.transport.secret.SharedSecret.Use;
 import io.corduroy.transport.secret.SharedSecret;
+import io.corduroy.transport.secret.SharedSecret.Use;
+import io.corduroy.transport.tls.TlsOptions;
 import io.corduroy.transport.tls.TlsOptions.ClientAuth;
 import io.corduroy.transport.tls.TlsOptions.Material;
 import io.corduroy.transport.tls.TlsOptions.PemFiles;
-import io.corduroy.transport.tls.TlsOptions;
 import java.util.Optional;
 import java.util.stream.Stream;
 

@@ -21,7 +21,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /** The production environment: TCP links to the other nodes, and JGroups for failure detection. */
-final class ProductionEnvironment implements Surroundings {
+final class ProductionEnvironment implements ClusterEnvironment {
     private static final int FRAME_OVERHEAD_BYTES = 1 << 20;
     private static final int LONGEST_BATCH_BYTES = 32 << 20;
 
@@ -52,7 +52,8 @@ final class ProductionEnvironment implements Surroundings {
     }
 
     @Override
-    public Peers peers(Hello hello, Map<Integer, ListenAddress> nodes, Peers.Listener listener) throws IOException {
+    public PeerTransport peers(Hello hello, Map<Integer, ListenAddress> nodes, PeerTransport.Listener listener)
+            throws IOException {
         LinkOptions secured = PeerSecurity.links(config);
         ListenAddress bind = bindAddress(hello.node(), nodes);
         OwnHostName.await(Objects.requireNonNull(nodes.get(hello.node())).host());

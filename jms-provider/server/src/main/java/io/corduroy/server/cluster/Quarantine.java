@@ -26,16 +26,16 @@ record Quarantine(Storage directory) {
         if (!names.contains(MARKER)) {
             return;
         }
-        directory.forceDirectory();
+        directory.fsyncDirectory();
         boolean occupied = names.contains(VOTE); // an incomplete replacement is damaged too: keep the original
         for (String name : names) {
             if (!name.equals(MARKER) && !name.endsWith(SUFFIX)) {
                 setAside(name, name + SUFFIX, occupied);
             }
         }
-        directory.forceDirectory();
+        directory.fsyncDirectory();
         setAside(MARKER, VOTE, occupied);
-        directory.forceDirectory();
+        directory.fsyncDirectory();
     }
 
     private void setAside(String name, String newName, boolean occupied) throws IOException {
@@ -55,11 +55,11 @@ record Quarantine(Storage directory) {
         List<String> names =
                 directory.list().stream().filter(name -> name.endsWith(SUFFIX)).toList();
         directory.delete(VOTE); // first, so that the rest is never taken for a complete replica
-        directory.forceDirectory();
+        directory.fsyncDirectory();
         for (String name : names) {
             directory.delete(name);
         }
-        directory.forceDirectory();
+        directory.fsyncDirectory();
         return names.size();
     }
 }

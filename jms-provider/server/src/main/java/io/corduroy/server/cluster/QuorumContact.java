@@ -1,6 +1,6 @@
 package io.corduroy.server.cluster;
 
-import io.corduroy.server.health.Isolation;
+import io.corduroy.server.health.IsolationNotice;
 import io.corduroy.server.health.ProblemKind;
 import java.util.List;
 import java.util.Map;
@@ -63,7 +63,7 @@ final class QuorumContact {
     }
 
     /** Empty while there is a metadata leader, or enough of its voters to elect one. */
-    Optional<Isolation> isolation(List<Integer> voters, long nowNs) {
+    Optional<IsolationNotice> isolation(List<Integer> voters, long nowNs) {
         if (!removed && nowNs - leaderNs < SILENCE_NS) {
             return Optional.empty();
         }
@@ -71,8 +71,8 @@ final class QuorumContact {
         long ageMs = TimeUnit.NANOSECONDS.toMillis(Math.max(0, nowNs - leaderNs))
                 + (hadLeader || storedMs == 0 ? 0 : Math.max(0, startMs - storedMs));
         if (removed) {
-            return Optional.of(new Isolation(
-                    ProblemKind.NODE_REMOVED, ageMs, Isolation.REMOVED + " by \"corduroy cluster leave\""));
+            return Optional.of(new IsolationNotice(
+                    ProblemKind.NODE_REMOVED, ageMs, IsolationNotice.REMOVED + " by \"corduroy cluster leave\""));
         }
         List<Integer> missing =
                 voters.stream().filter(voter -> !hears(voter, nowNs)).toList();
@@ -80,10 +80,10 @@ final class QuorumContact {
             return Optional.empty();
         }
         String bound = hadLeader ? "" : storedMs == 0 ? "at least " : "up to ";
-        return Optional.of(new Isolation(
+        return Optional.of(new IsolationNotice(
                 ProblemKind.NO_QUORUM,
                 ageMs,
-                Isolation.NO_QUORUM + ": nodes " + missing + " do not respond, and what it knows is " + bound
+                IsolationNotice.NO_QUORUM + ": nodes " + missing + " do not respond, and what it knows is " + bound
                         + textOf(ageMs) + " old"));
     }
 

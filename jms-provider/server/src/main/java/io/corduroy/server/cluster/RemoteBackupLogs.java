@@ -62,7 +62,7 @@ final class RemoteBackupLogs {
     private static final int RESPONSE_TIMEOUT_MS = 5_000;
 
     private final LogHolder own;
-    private final Peers peers;
+    private final PeerTransport peers;
     private final Loop timers;
     private final AtomicLong questions = new AtomicLong();
     private final Map<Long, CompletableFuture<ByteBuffer>> pending = new ConcurrentHashMap<>();
@@ -70,7 +70,7 @@ final class RemoteBackupLogs {
     /**
      * @param own the logs that this node leads, served to the other nodes
      */
-    RemoteBackupLogs(LogHolder own, Peers peers, Loop timers) {
+    RemoteBackupLogs(LogHolder own, PeerTransport peers, Loop timers) {
         this.timers = timers;
         this.own = own;
         this.peers = peers;

@@ -119,7 +119,7 @@ final class ReplicaAssignment {
     }
 
     /** The damage behind a failure, if there is another replica to repair it from. Any thread. */
-    Optional<Damage> repairable(Throwable failure) {
-        return known.candidates().equals(List.of(node)) ? Optional.empty() : Damage.of(failure);
+    Optional<DamageLocation> repairable(Throwable failure) {
+        return known.candidates().equals(List.of(node)) ? Optional.empty() : DamageLocation.of(failure);
     }
 }

@@ -4,7 +4,7 @@ import io.corduroy.log.PartitionLog;
 import io.corduroy.log.ReadTask;
 import io.corduroy.log.storage.DiskFullException;
 import io.corduroy.log.storage.Storage;
-import io.corduroy.replication.Promise;
+import io.corduroy.replication.StoredVote;
 import io.corduroy.server.partition.DiskThreads;
 import io.corduroy.server.partition.LoopTasks;
 import io.corduroy.server.partition.ReadMemory;
@@ -27,7 +27,7 @@ final class ReplicaDisk {
     private final DiskThreads disks;
     private final Loop loop;
     /** The latest vote to be saved. */
-    private volatile @Nullable Promise newest;
+    private volatile @Nullable StoredVote newest;
     /** Whether that vote waits for disk space. Owned by the flush thread. */
     private boolean full;
 
@@ -42,7 +42,7 @@ final class ReplicaDisk {
     }
 
     /** Reads the saved vote. Blocks. */
-    Promise readVote() throws IOException {
+    StoredVote readVote() throws IOException {
         return voteFile.read();
     }
 
@@ -52,7 +52,7 @@ final class ReplicaDisk {
      *
      * @param saved not called if a newer vote supersedes this one first
      */
-    void save(Promise vote, Runnable saved, Consumer<IOException> failed) {
+    void save(StoredVote vote, Runnable saved, Consumer<IOException> failed) {
         newest = vote;
         disks.flush().forPartition(partition).submit(() -> trySave(vote, saved, failed));
     }
@@ -62,7 +62,7 @@ final class ReplicaDisk {
         newest = null;
     }
 
-    private void trySave(Promise vote, Runnable saved, Consumer<IOException> failed) {
+    private void trySave(StoredVote vote, Runnable saved, Consumer<IOException> failed) {
         if (!vote.equals(newest)) {
             return; // superseded; must not overwrite the newer vote
         }
@@ -88,7 +88,7 @@ final class ReplicaDisk {
     }
 
     /** Runs a read, then passes the caller an action that gives the result to the log. */
-    void read(PartitionLog log, ReadTask task, Consumer<Damage> damaged, Consumer<Runnable> then) {
+    void read(PartitionLog log, ReadTask task, Consumer<DamageLocation> damaged, Consumer<Runnable> then) {
         disks.read().submit(() -> {
             ReadMemory.Lease lease = disks.readMemory().leaseForReplication();
             try {
@@ -108,7 +108,7 @@ final class ReplicaDisk {
                 LOG.debug("partition {}: a read for a follower failed; the log may have been truncated", partition, e);
                 onLoop(() -> then.accept(() -> {
                     log.onReadFailed(task);
-                    Damage.of(e).ifPresent(damaged);
+                    DamageLocation.of(e).ifPresent(damaged);
                 }));
             }
         });

@@ -37,7 +37,7 @@ final class ReplicaFiles {
         if (durable.list().contains(VoteFile.NAME)) {
             durable.rename(VoteFile.NAME, GIVEN_UP);
         }
-        durable.forceDirectory();
+        durable.fsyncDirectory();
         delete();
     }
 
@@ -48,11 +48,11 @@ final class ReplicaFiles {
                     directory.delete(name);
                 }
             }
-            directory.forceDirectory();
+            directory.fsyncDirectory();
         }
         if (durable.list().contains(GIVEN_UP)) {
             durable.delete(GIVEN_UP);
         }
-        durable.forceDirectory();
+        durable.fsyncDirectory();
     }
 }

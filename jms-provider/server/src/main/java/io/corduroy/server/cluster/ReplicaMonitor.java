@@ -1,7 +1,7 @@
 package io.corduroy.server.cluster;
 
 import io.corduroy.metadata.ClusterImage;
-import io.corduroy.metadata.Fact.Leads;
+import io.corduroy.metadata.MetadataRecord.Leads;
 import io.corduroy.server.cluster.ClusterHealth.PartitionHealth;
 import io.corduroy.server.partition.LoopTasks;
 import io.corduroy.transport.loop.Loop;
@@ -17,7 +17,7 @@ final class ReplicaMonitor {
     private static final int BROADCAST_MS = 500;
 
     final int node;
-    final Peers peers;
+    final PeerTransport peers;
     final ScrubBudget budget;
     final QuorumContact contact;
     private final Loop loop;
@@ -27,7 +27,12 @@ final class ReplicaMonitor {
     private final Map<Integer, ReplicaAgreement> agreements = new ConcurrentHashMap<>();
 
     ReplicaMonitor(
-            int node, Peers peers, ScrubBudget budget, QuorumContact contact, Loop loop, Supplier<ClusterImage> image) {
+            int node,
+            PeerTransport peers,
+            ScrubBudget budget,
+            QuorumContact contact,
+            Loop loop,
+            Supplier<ClusterImage> image) {
         this.node = node;
         this.peers = peers;
         this.budget = budget;

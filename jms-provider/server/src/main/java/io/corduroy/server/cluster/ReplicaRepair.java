@@ -81,7 +81,7 @@ final class ReplicaRepair {
     private final ReplicaDisk disk;
     private final LogRepair files;
     private final Quarantine quarantine;
-    private final Scrub scrub;
+    private final ScrubSchedule scrub;
     private final BatchExchange exchange = new BatchExchange();
 
     private State state = State.OPENING;
@@ -89,7 +89,7 @@ final class ReplicaRepair {
     /** The log that was opened last, also while the replica is closed. */
     private @Nullable PartitionLog lastLog;
 
-    private @Nullable Damage damage;
+    private @Nullable DamageLocation damage;
     /** A file to verify when the log is open. */
     private @Nullable String suspect;
 
@@ -123,7 +123,7 @@ final class ReplicaRepair {
         witness = new QuorumWitness(config);
         publishNs = disk.nowNs();
         escalateNs = publishNs;
-        scrub = new Scrub(monitor.budget, publishNs);
+        scrub = new ScrubSchedule(monitor.budget, publishNs);
     }
 
     // Events from the owner
@@ -149,13 +149,13 @@ final class ReplicaRepair {
         enter(State.OPENING);
     }
 
-    void onUnreadable(Damage found) {
+    void onUnreadable(DamageLocation found) {
         enter(State.UNREADABLE);
         onDamage(found);
     }
 
     /** A read has failed. That is only a hint, since it may have raced with a truncation. */
-    void onReadFailed(Damage hint) {
+    void onReadFailed(DamageLocation hint) {
         suspect = hint.file();
         hasUnreadableTail |= running != null
                 && running.replica().isLeading()
@@ -166,7 +166,7 @@ final class ReplicaRepair {
     /** The leader has a better state than this replica, which only a rebuild can give it. */
     void onDiverged(String description) {
         if (damage == null && state == State.RUNNING) {
-            onDamage(new Damage(Damage.STATE, 0, description));
+            onDamage(new DamageLocation(DamageLocation.STATE, 0, description));
         }
     }
 
@@ -248,14 +248,14 @@ final class ReplicaRepair {
         });
     }
 
-    private void onVerified(Scrub.Step step, LogRepair.Verified verified) {
+    private void onVerified(ScrubSchedule.Step step, LogRepair.Verified verified) {
         busy = false;
         scrub.onDone(step, verified, disk.nowNs());
     }
 
-    private void onVerifyFailed(Running open, Scrub.Step step, IOException failure) {
+    private void onVerifyFailed(Running open, ScrubSchedule.Step step, IOException failure) {
         onVerified(step, new LogRepair.Verified(step.extent().endPosition(), 0));
-        Optional<Damage> found = Damage.of(failure);
+        Optional<DamageLocation> found = DamageLocation.of(failure);
         if (found.isEmpty()) {
             LOG.warn(
                     "scrub skipped a file: partition={} file={}",
@@ -272,7 +272,7 @@ final class ReplicaRepair {
         }
     }
 
-    private void onDamage(Damage found) {
+    private void onDamage(DamageLocation found) {
         LOG.error(
                 "replica is damaged and will be repaired from the other replicas: partition={} damage={}",
                 partition,
@@ -284,7 +284,7 @@ final class ReplicaRepair {
 
     // Repair in place
 
-    private void repair(Damage known, long nowNs) {
+    private void repair(DamageLocation known, long nowNs) {
         Running open = running;
         if (open != null && !known.isIn(open.log())) {
             LOG.info("damaged file is no longer needed: partition={} file={}", partition, known.file());
@@ -339,7 +339,7 @@ final class ReplicaRepair {
     /** Another replica sends a part of a batch. Any thread. */
     void onChunk(int from, BatchExchange.Chunk chunk) {
         disk.onLoop(() -> {
-            Damage known = damage;
+            DamageLocation known = damage;
             if (known != null && state != State.OPENING && chunk.position() == known.position()) {
                 // Damage in an open log is always below the applied position.
                 boolean committed = chunk.committed() && state != State.UNREADABLE;
@@ -356,7 +356,7 @@ final class ReplicaRepair {
         });
     }
 
-    private void onRestored(Damage known, int from) {
+    private void onRestored(DamageLocation known, int from) {
         LOG.warn(
                 "damaged batch restored from node {}: partition={} file={} position={}",
                 from,

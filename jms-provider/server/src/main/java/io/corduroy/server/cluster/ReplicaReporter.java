@@ -1,7 +1,7 @@
 package io.corduroy.server.cluster;
 
+import io.corduroy.metadata.ActualReplicas;
 import io.corduroy.metadata.ClusterImage;
-import io.corduroy.metadata.Copies;
 import io.corduroy.metadata.Report.OfReplica;
 import io.corduroy.replication.Replica;
 import io.corduroy.server.partition.PartitionRunner.PartitionIdentity;
@@ -18,7 +18,7 @@ final class ReplicaReporter {
     /** Present while this node leads and accepts clients. */
     private Optional<PartitionIdentity> identity = Optional.empty();
 
-    private Copies copies = Copies.UNKNOWN;
+    private ActualReplicas copies = ActualReplicas.UNKNOWN;
     private long outdatedEpoch;
     private int better = ClusterImage.NOBODY;
     private volatile OfReplica report;
@@ -39,7 +39,7 @@ final class ReplicaReporter {
 
     void onClosed() {
         identity = Optional.empty();
-        copies = Copies.UNKNOWN;
+        copies = ActualReplicas.UNKNOWN;
     }
 
     void onOutdated(long votedEpoch) {
@@ -59,9 +59,10 @@ final class ReplicaReporter {
 
     /** On the leader, reports the committed membership; it is unknown while a change is uncommitted. */
     void updateMembership(Replica mine, long nowNs) {
-        Copies now = mine.membershipPosition() <= mine.commitPosition()
-                ? Copies.of(mine.membership(), mine.membershipPosition(), mine.learntPercent(), mine.behind(nowNs))
-                : Copies.UNKNOWN;
+        ActualReplicas now = mine.membershipPosition() <= mine.commitPosition()
+                ? ActualReplicas.of(
+                        mine.membership(), mine.membershipPosition(), mine.learntPercent(), mine.behind(nowNs))
+                : ActualReplicas.UNKNOWN;
         if (!now.equals(copies)) {
             copies = now;
             update(mine);
@@ -72,7 +73,7 @@ final class ReplicaReporter {
     void update(Replica mine) {
         long voteEpoch = Math.max(mine.epoch(), outdatedEpoch);
         OfReplica before = report;
-        if (before.promisedEpoch() != voteEpoch
+        if (before.votedEpoch() != voteEpoch
                 || before.better() != better
                 || !before.copies().equals(copies)
                 || (before.leadingEpoch() > 0) != identity.isPresent()) {
@@ -89,10 +90,10 @@ final class ReplicaReporter {
 
     /** Any thread. */
     OfReplica report(boolean failed) {
-        return failed ? withoutLeadership(report.promisedEpoch()) : report;
+        return failed ? withoutLeadership(report.votedEpoch()) : report;
     }
 
     private OfReplica withoutLeadership(long votedEpoch) {
-        return new OfReplica(number, votedEpoch, 0, 0, ClusterImage.NOBODY, Copies.UNKNOWN);
+        return new OfReplica(number, votedEpoch, 0, 0, ClusterImage.NOBODY, ActualReplicas.UNKNOWN);
     }
 }

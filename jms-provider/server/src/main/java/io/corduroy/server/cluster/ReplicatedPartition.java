@@ -1,7 +1,7 @@
 package io.corduroy.server.cluster;
 
 import io.corduroy.broker.PartitionEngine;
-import io.corduroy.broker.Replication;
+import io.corduroy.broker.ReplicationStatus;
 import io.corduroy.broker.state.AccessState;
 import io.corduroy.log.PartitionLog;
 import io.corduroy.log.ReadTask;
@@ -12,11 +12,11 @@ import io.corduroy.metadata.Report.OfReplica;
 import io.corduroy.replication.LogHistory;
 import io.corduroy.replication.Membership;
 import io.corduroy.replication.PeerMessage;
-import io.corduroy.replication.Promise;
 import io.corduroy.replication.Release;
 import io.corduroy.replication.Replica;
 import io.corduroy.replication.ReplicaConfig;
 import io.corduroy.replication.ReplicaOutbox;
+import io.corduroy.replication.StoredVote;
 import io.corduroy.replication.StuckLeadership;
 import io.corduroy.server.disk.DiskStalledException;
 import io.corduroy.server.disk.DiskWatch;
@@ -51,7 +51,7 @@ import org.slf4j.LoggerFactory;
  * <p>A leader's unlogged state, such as consumers and NON_PERSISTENT messages, is invalid once it loses leadership.
  * The partition is then reopened as a follower, as after a restart. Owned by the partition's loop unless noted.
  */
-final class ReplicatedPartition implements ReplicaOutbox, Replication, ReplicaRole, ReplicaRepair.Owner {
+final class ReplicatedPartition implements ReplicaOutbox, ReplicationStatus, ReplicaRole, ReplicaRepair.Owner {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicatedPartition.class);
     private static final int DELETE_AGAIN_MS = 1_000;
     private static final int TICK_MS = 25;
@@ -69,7 +69,7 @@ final class ReplicatedPartition implements ReplicaOutbox, Replication, ReplicaRo
     private final ReplicaMonitor monitor;
     private final ReplicaRepair repair;
     private final ReplicaAgreement agreement;
-    private final Surroundings around;
+    private final ClusterEnvironment around;
     private final IntSupplier copying;
     private final ReplicaAssignment assignment;
     private final ReplicaReporter reporter;
@@ -98,7 +98,7 @@ final class ReplicatedPartition implements ReplicaOutbox, Replication, ReplicaRo
 
     /** Opens a partition's logs and creates its engine. */
     interface Opening {
-        Cluster.Opened open(PartitionRunner runner, Replication replication) throws IOException;
+        Cluster.Opened open(PartitionRunner runner, ReplicationStatus replication) throws IOException;
     }
 
     /**
@@ -119,7 +119,7 @@ final class ReplicatedPartition implements ReplicaOutbox, Replication, ReplicaRo
             DiskWatch diskWatch,
             ReplicaFiles files,
             ReplicaMonitor monitor,
-            Surroundings around,
+            ClusterEnvironment around,
             IntSupplier copying,
             Runnable whenChanged,
             Runnable whenGivenUp) {
@@ -154,7 +154,7 @@ final class ReplicatedPartition implements ReplicaOutbox, Replication, ReplicaRo
         try {
             openLog();
         } catch (IOException | RuntimeException e) {
-            Optional<Damage> damage = assignment.repairable(e);
+            Optional<DamageLocation> damage = assignment.repairable(e);
             if (damage.isEmpty()) {
                 throw e;
             }
@@ -163,7 +163,7 @@ final class ReplicatedPartition implements ReplicaOutbox, Replication, ReplicaRo
     }
 
     private void openLog() throws IOException {
-        Promise vote = disk.readVote();
+        StoredVote vote = disk.readVote();
         Cluster.Opened opened = opening.open(runner, this);
         PartitionLog openedLog = opened.log().log();
         // A checkpoint without replication history was written by a standalone node that later founded this cluster.
@@ -397,7 +397,7 @@ final class ReplicatedPartition implements ReplicaOutbox, Replication, ReplicaRo
     /** Makes the engine follow the replica's role and commit position. */
     private void syncEngine(PartitionEngine engine, Replica mine) {
         if (!leading) {
-            if (mine.isServing(nowNs()) && engine.isFolded()) {
+            if (mine.isServing(nowNs()) && engine.isFullyApplied()) {
                 leading = true;
                 LOG.info("partition {}: this node leads, epoch {}", number, mine.epoch());
                 engine.lead(around.newIdentity(), around.nowMs());
@@ -467,7 +467,7 @@ final class ReplicatedPartition implements ReplicaOutbox, Replication, ReplicaRo
             repair.openAgain(Optional.empty(), false);
             return true;
         }
-        Optional<Damage> damage = assignment.repairable(failure);
+        Optional<DamageLocation> damage = assignment.repairable(failure);
         if (damage.isEmpty() || replica == null || leaving) {
             return false;
         }
@@ -528,7 +528,7 @@ final class ReplicatedPartition implements ReplicaOutbox, Replication, ReplicaRo
     }
 
     @Override
-    public void save(Promise vote) {
+    public void save(StoredVote vote) {
         Replica mine = replica;
         disk.save(
                 vote,

@@ -2,7 +2,7 @@ package io.corduroy.server.cluster;
 
 import io.corduroy.log.storage.LogFile;
 import io.corduroy.log.storage.Storage;
-import io.corduroy.replication.Promise;
+import io.corduroy.replication.StoredVote;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.function.LongSupplier;
@@ -35,9 +35,9 @@ final class VoteFile {
     }
 
     /** Reads the saved vote, or creates the initial one on a new disk. */
-    Promise read() throws IOException {
+    StoredVote read() throws IOException {
         if (!storage.list().contains(NAME)) {
-            Promise first = Promise.first(newIdentity.getAsLong());
+            StoredVote first = StoredVote.first(newIdentity.getAsLong());
             save(first);
             return first;
         }
@@ -48,12 +48,12 @@ final class VoteFile {
                 throw new DamagedException("the vote file \"" + NAME + "\" in " + storage.location()
                         + " is damaged: this replica must not vote again until it is rebuilt from the others");
             }
-            return new Promise(bytes.getLong(0), bytes.getLong(8), bytes.getLong(16));
+            return new StoredVote(bytes.getLong(0), bytes.getLong(8), bytes.getLong(16));
         }
     }
 
     /** Replaces the vote and fsyncs it. */
-    void save(Promise vote) throws IOException {
+    void save(StoredVote vote) throws IOException {
         ByteBuffer bytes = ByteBuffer.allocate(BYTES)
                 .putLong(vote.disk())
                 .putLong(vote.epoch())

@@ -86,16 +86,16 @@ final class ConfigFile {
             String key = section.isEmpty() ? keyOf(entry) : section + "." + keyOf(entry);
             rejectSecond(key, entry.getKeyNode());
             Optional<Setting<?>> setting = Settings.find(key);
-            Optional<Setting<?>> secret = Secrets.ofFileKey(key);
+            Optional<Setting<?>> secret = SecretSettings.ofFileKey(key);
             if (setting.isPresent()) {
                 values.put(
                         setting.get(),
-                        Secrets.parse(
+                        SecretSettings.parse(
                                 setting.get(), valueOf(setting.get(), entry.getValueNode()), at(entry.getValueNode())));
             } else if (secret.isPresent()) {
                 rejectSecond(secret.get().key(), entry.getKeyNode());
                 Node path = entry.getValueNode();
-                values.put(secret.get(), Secrets.fromFile(secret.get(), scalar(key, path), at(path)));
+                values.put(secret.get(), SecretSettings.fromFile(secret.get(), scalar(key, path), at(path)));
             } else if (key.equals(Settings.DESTINATION_RULES)) {
                 readRules(entry.getValueNode());
             } else if (isSection(key)) {
@@ -115,7 +115,7 @@ final class ConfigFile {
                     setting.key(), item, "remove it and set the environment variable " + setting.environmentVariable());
         }
         String text = String.join(", ", parts);
-        Literals.checkValue(setting.name(), text, at(node));
+        LiteralCheck.checkValue(setting.name(), text, at(node));
         return text;
     }
 
@@ -159,14 +159,14 @@ final class ConfigFile {
                     throw new ConfigException(at(entry.getValueNode()) + ": match is \"" + text + "\"; allowed: "
                             + DestinationPattern.ALLOWED);
                 }
-                Literals.check(pattern.get().mistake(MATCH), text, at(entry.getValueNode()));
+                LiteralCheck.check(pattern.get().mistake(MATCH), text, at(entry.getValueNode()));
                 continue;
             }
             Setting<?> setting = Settings.find(Settings.DESTINATION_DEFAULTS + "." + key)
                     .orElseThrow(() -> new ConfigException(at(entry.getKeyNode()) + ": unknown rule key \"" + key + "\""
                             + NearestName.hint(key, ruleKeys())));
             overrides.put(setting, setting.parse(text, at(entry.getValueNode())));
-            Literals.checkValue(key, text, at(entry.getValueNode()));
+            LiteralCheck.checkValue(key, text, at(entry.getValueNode()));
         }
         DestinationPattern found = pattern.orElseThrow(
                 () -> new ConfigException(at(node) + ": a rule needs \"match\": " + DestinationPattern.ALLOWED));

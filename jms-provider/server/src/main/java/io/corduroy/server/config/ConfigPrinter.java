@@ -71,18 +71,21 @@ final class ConfigPrinter {
             line(depth, "# " + comment);
         }
         line(depth, "# Allowed: " + setting.type().allowed());
-        if (Secrets.isSecret(setting)) {
-            line(depth, "# To read it from a file, replace it with " + setting.name() + Secrets.KEY_SUFFIX + ": PATH.");
+        if (SecretSettings.isSecret(setting)) {
+            line(
+                    depth,
+                    "# To read it from a file, replace it with " + setting.name() + SecretSettings.KEY_SUFFIX
+                            + ": PATH.");
         }
         Optional<String> file = config.fileOf(setting);
         if (masked && file.isPresent()) {
-            line(depth, setting.name() + Secrets.KEY_SUFFIX + ": " + scalar(file.get()));
+            line(depth, setting.name() + SecretSettings.KEY_SUFFIX + ": " + scalar(file.get()));
         } else {
             String text = textOf(setting);
             boolean differsIfSet =
                     FITTED_TO_HEAP.contains(setting) || setting.key().equals(DEFAULT_RETENTION);
             String prefix = differsIfSet && !config.isSet(setting) ? "# " : "";
-            line(depth, prefix + setting.name() + ": " + scalar(masked ? Secrets.mask(setting, text) : text));
+            line(depth, prefix + setting.name() + ": " + scalar(masked ? SecretSettings.mask(setting, text) : text));
         }
     }
 

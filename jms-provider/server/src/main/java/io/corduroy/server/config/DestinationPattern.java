@@ -39,7 +39,7 @@ public final class DestinationPattern {
     }
 
     static Optional<DestinationPattern> parse(String text) {
-        String plain = Literals.unmarked(text);
+        String plain = LiteralCheck.unmarked(text);
         boolean byWords = plain.startsWith(WORDS);
         String rest = plain.substring(byWords ? WORDS.length() : 0);
         Optional<Boolean> queues = rest.startsWith("queue:")

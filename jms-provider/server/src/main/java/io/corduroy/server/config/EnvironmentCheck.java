@@ -27,8 +27,8 @@ final class EnvironmentCheck {
         List<String> known = Stream.concat(
                         Settings.ALL.stream().map(Setting::environmentVariable),
                         Settings.ALL.stream()
-                                .filter(Secrets::isSecret)
-                                .map(secret -> secret.environmentVariable() + Secrets.VARIABLE_SUFFIX))
+                                .filter(SecretSettings::isSecret)
+                                .map(secret -> secret.environmentVariable() + SecretSettings.VARIABLE_SUFFIX))
                 .toList();
         List<String> mistakes = new ArrayList<>();
         new TreeMap<>(environment).forEach((variable, value) -> {

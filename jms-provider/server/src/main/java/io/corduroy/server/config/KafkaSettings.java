@@ -1,6 +1,6 @@
 package io.corduroy.server.config;
 
-import io.corduroy.protocol.ShareLayout;
+import io.corduroy.protocol.QueueLayout;
 import java.util.Optional;
 
 /** The settings of the Kafka listener. */
@@ -28,7 +28,7 @@ public final class KafkaSettings {
 
     public static final Setting<Integer> DEFAULT_PARTITIONS = Setting.of(
             "kafka.default-partitions",
-            ValueType.integer(1, ShareLayout.MAX_SHARES),
+            ValueType.integer(1, QueueLayout.MAX_QUEUE_PARTITIONS),
             1,
             "Partitions of a stream that a Kafka client creates automatically or without giving a number.");
 

@@ -75,10 +75,10 @@ public final class NodeConfig {
     @SuppressWarnings("unchecked") // written by Setting.parse of the same setting or by with(setting, value)
     public <T> T get(Setting<T> setting) {
         Object value = values.get(setting);
-        if (value instanceof Secrets.Masked masked) {
+        if (value instanceof SecretSettings.Masked masked) {
             throw masked.failure(setting);
         }
-        if (value instanceof Secrets.FromFile file) {
+        if (value instanceof SecretSettings.FromFile file) {
             return (T) file.value();
         }
         return value == null ? setting.defaultValue() : (T) value;
@@ -99,10 +99,11 @@ public final class NodeConfig {
                     .flatMap(rule -> rule.get(setting).stream())
                     .findFirst()
                     .orElseGet(() -> get(setting));
-            texts.put(setting.name(), Literals.unmarked(text));
+            texts.put(setting.name(), LiteralCheck.unmarked(text));
             if (QueueTemplates.KEYS.contains(setting.name())) {
-                targets.add(Literals.unmarked(get(setting)));
-                rules.forEach(rule -> rule.get(setting).map(Literals::unmarked).ifPresent(targets::add));
+                targets.add(LiteralCheck.unmarked(get(setting)));
+                rules.forEach(
+                        rule -> rule.get(setting).map(LiteralCheck::unmarked).ifPresent(targets::add));
             }
         }
         QueueTemplates.expand(destination, texts, targets);
@@ -163,9 +164,9 @@ public final class NodeConfig {
      * @throws ConfigException if there is no such key, or the value is not allowed
      */
     public NodeConfig with(String key, String text, String where) {
-        Optional<Setting<?>> secret = Secrets.ofFileKey(key);
+        Optional<Setting<?>> secret = SecretSettings.ofFileKey(key);
         if (secret.isPresent()) {
-            return withValue(secret.get(), Secrets.fromFile(secret.get(), text, where));
+            return withValue(secret.get(), SecretSettings.fromFile(secret.get(), text, where));
         }
         Setting<?> setting = Settings.find(key)
                 .orElseThrow(() -> new ConfigException(where + ": unknown key \"" + key + "\"" + Settings.hint(key)));
@@ -198,15 +199,15 @@ public final class NodeConfig {
         NodeConfig result = this;
         for (Setting<?> setting : Settings.ALL) {
             String text = environment.get(setting.environmentVariable());
-            String fileVariable = setting.environmentVariable() + Secrets.VARIABLE_SUFFIX;
+            String fileVariable = setting.environmentVariable() + SecretSettings.VARIABLE_SUFFIX;
             String path = environment.get(fileVariable);
-            if (path != null && Secrets.isSecret(setting)) {
+            if (path != null && SecretSettings.isSecret(setting)) {
                 if (text != null) {
                     throw new ConfigException(
                             "set only one of " + setting.environmentVariable() + " and " + fileVariable);
                 }
                 result = result.withValue(
-                        setting, Secrets.fromFile(setting, path, "environment variable " + fileVariable));
+                        setting, SecretSettings.fromFile(setting, path, "environment variable " + fileVariable));
             } else if (text != null) {
                 result = result.withParsed(setting, text, "environment variable " + setting.environmentVariable());
             }
@@ -261,14 +262,16 @@ public final class NodeConfig {
      */
     public void requireUnmasked() {
         for (Setting<?> setting : Settings.ALL) {
-            if (values.get(setting) instanceof Secrets.Masked masked) {
+            if (values.get(setting) instanceof SecretSettings.Masked masked) {
                 throw masked.failure(setting);
             }
         }
     }
 
     Optional<String> fileOf(Setting<?> setting) {
-        return values.get(setting) instanceof Secrets.FromFile file ? Optional.of(file.path()) : Optional.empty();
+        return values.get(setting) instanceof SecretSettings.FromFile file
+                ? Optional.of(file.path())
+                : Optional.empty();
     }
 
     /** Whether the node runs without a cluster. */
@@ -282,8 +285,8 @@ public final class NodeConfig {
     }
 
     private NodeConfig withParsed(Setting<?> setting, String text, String where) {
-        Literals.checkValue(setting.name(), text, where);
-        return withValue(setting, Secrets.parse(setting, text, where));
+        LiteralCheck.checkValue(setting.name(), text, where);
+        return withValue(setting, SecretSettings.parse(setting, text, where));
     }
 
     private NodeConfig withValue(Setting<?> setting, Object value) {

@@ -37,8 +37,9 @@ public record Setting<T>(String key, ValueType<T> type, T defaultValue, List<Str
 
     T parse(String text, String where) {
         T value = type.parse(text)
-                .orElseThrow(() -> new ConfigException(where + ": " + key + " is "
-                        + (Secrets.isSecret(this) ? "invalid" : "\"" + text + "\"") + "; allowed: " + type.allowed()));
+                .orElseThrow(() -> new ConfigException(
+                        where + ": " + key + " is " + (SecretSettings.isSecret(this) ? "invalid" : "\"" + text + "\"")
+                                + "; allowed: " + type.allowed()));
         if (value instanceof Optional<?> optional
                 && optional.orElse(null) instanceof Path path
                 && path.startsWith("~")) {

@@ -289,10 +289,10 @@ public final class Settings {
             "With authentication: set JMSXUserID on every message to the authenticated sender.",
             "If false, a client can request it with the URL option jmsxProperties=JMSXUserID.");
 
-    public static final Setting<Durability> LOG_DURABILITY = Setting.of(
+    public static final Setting<DurabilityMode> LOG_DURABILITY = Setting.of(
             "log.durability",
-            ValueType.oneOf(Durability.class),
-            Durability.FSYNC,
+            ValueType.oneOf(DurabilityMode.class),
+            DurabilityMode.FSYNC,
             "When a send, an acknowledgment or a commit is confirmed:",
             "  fsync       after fsync (in a cluster: on a quorum). Survives power loss.",
             "  replicated  after a quorum has written it to the page cache; fsync every second. Survives kill -9 of all nodes",

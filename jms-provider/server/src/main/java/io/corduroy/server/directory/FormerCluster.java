@@ -48,6 +48,6 @@ public record FormerCluster(long id, boolean ended) {
 
     public static void forget(Storage directory) throws IOException {
         directory.delete(FILE);
-        directory.forceDirectory();
+        directory.fsyncDirectory();
     }
 }

@@ -8,13 +8,14 @@ import io.corduroy.log.storage.MemoryStorage;
 import io.corduroy.log.storage.Storage;
 import io.corduroy.metadata.PartitionCounts;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.ShareLayout;
-import io.corduroy.server.Node;
+import io.corduroy.protocol.QueueLayout;
+import io.corduroy.server.cluster.OfflineReplicas;
 import io.corduroy.server.config.ConfigException;
+import io.corduroy.server.config.DurabilityMode;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.config.Settings;
 import io.corduroy.server.directory.NodeIdentity.Kind;
-import io.corduroy.server.partition.Backups;
+import io.corduroy.server.partition.BackupWriter;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -25,7 +26,7 @@ import org.slf4j.LoggerFactory;
 /** Translates a node's settings into log and broker configurations. */
 public final class NodeLogs {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Node.class);
+    private static final Logger LOG = LoggerFactory.getLogger(NodeLogs.class);
     private static final long MIB = 1L << 20;
     private static final long FIRST_SEGMENT_BYTES = 8 * MIB;
     private static final long MEMORY_SEGMENT_BYTES = 8 * MIB;
@@ -64,14 +65,15 @@ public final class NodeLogs {
     }
 
     /** Backups go beside the partitions or to the configured directory. Each starts as a standalone node. */
-    public static Optional<Backups> backups(NodeConfig config, Storage node, NodeIdentity identity, LongSupplier clusterId) {
-        Backups.Place place = label -> {
+    public static Optional<BackupWriter> backups(
+            NodeConfig config, Storage node, NodeIdentity identity, LongSupplier clusterId) {
+        BackupWriter.Place place = label -> {
             Optional<Path> elsewhere = config.get(Settings.NODE_BACKUPS);
             return elsewhere.isPresent()
                     ? FileStorage.open(elsewhere.get().resolve(label))
                     : node.directory("backups").directory(label);
         };
-        Backups.Identity standalone = new Backups.Identity() {
+        BackupWriter.Identity standalone = new BackupWriter.Identity() {
             @Override
             public void write(Storage directory) throws IOException {
                 write(directory, identity.counts());
@@ -79,13 +81,13 @@ public final class NodeLogs {
 
             @Override
             public void write(Storage directory, PartitionCounts counts) throws IOException {
-                Restoration.mark(directory);
+                DirectoryRestorer.mark(directory);
                 new FormerCluster(clusterId.getAsLong(), false).write(directory);
                 identity.as(Kind.STANDALONE).with(counts).write(directory);
             }
         };
         return config.dataDirectory()
-                .map(directory -> new Backups(
+                .map(directory -> new BackupWriter(
                         "node " + identity.node(), place, standalone, config.get(Settings.CLUSTER_COPY_RATE)));
     }
 
@@ -142,7 +144,7 @@ public final class NodeLogs {
 
     /** Rejects {@code log.durability=os} in a cluster, which cannot rely on one node's page cache. */
     public static void requireReplicated(NodeConfig config) {
-        if (!config.isStandalone() && config.get(Settings.LOG_DURABILITY) == io.corduroy.server.config.Durability.OS) {
+        if (!config.isStandalone() && config.get(Settings.LOG_DURABILITY) == DurabilityMode.OS) {
             throw new ConfigException(
                     "log.durability is os, which requires a standalone node; allowed in a cluster: fsync, replicated");
         }
@@ -150,7 +152,7 @@ public final class NodeLogs {
 
     private static Durability durability(NodeConfig config) {
         return switch (config.get(Settings.LOG_DURABILITY)) {
-            case FSYNC -> Durability.FORCED;
+            case FSYNC -> Durability.FSYNCED;
             case REPLICATED, OS -> Durability.WRITTEN;
         };
     }
@@ -158,7 +160,7 @@ public final class NodeLogs {
     /** Warns if the default, or a rule for all names, spreads topics. */
     public static Optional<String> layoutWarning(NodeConfig config) {
         DestinationName anyTopic = new DestinationName(DestinationName.Kind.TOPIC, "_");
-        return config.settingsOf(anyTopic).layout().equals(ShareLayout.EVEN)
+        return config.settingsOf(anyTopic).layout().equals(QueueLayout.EVEN)
                 ? Optional.of(
                         "the layout \"even\" applies to all topics and turns gathering off, so a message group that spans"
                                 + " topics can lose its order; instead of destinations.defaults.layout or a rule for all names,"
@@ -168,8 +170,7 @@ public final class NodeLogs {
 
     public static void warnOfWeakDurability(NodeConfig config) {
         var durability = config.get(Settings.LOG_DURABILITY);
-        if (durability != io.corduroy.server.config.Durability.FSYNC
-                && config.dataDirectory().isPresent()) {
+        if (durability != DurabilityMode.FSYNC && config.dataDirectory().isPresent()) {
             LOG.warn(
                     "log.durability is {}: confirmed messages survive a process crash, but those of the last two seconds may be"
                             + " lost if {}; use fsync to prevent that",
@@ -185,5 +186,10 @@ public final class NodeLogs {
                     "this operating system cannot fsync a directory: confirmed messages survive a process crash, but may be"
                             + " lost if the machine loses power; use Linux in production");
         }
+    }
+
+    /** The replicas in a data directory that no node is serving. */
+    public static OfflineReplicas offlineReplicas(Storage storage, NodeIdentity identity, NodeConfig config) {
+        return new OfflineReplicas(storage, identity.node(), identity::counts, durableLog(config));
     }
 }

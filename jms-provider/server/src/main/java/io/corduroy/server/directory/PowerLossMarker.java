@@ -4,7 +4,7 @@ import io.corduroy.log.PartitionLog;
 import io.corduroy.log.storage.DiskFullException;
 import io.corduroy.log.storage.LogFile;
 import io.corduroy.log.storage.Storage;
-import io.corduroy.server.cluster.ReplicasAtRest;
+import io.corduroy.server.cluster.OfflineReplicas;
 import io.corduroy.server.config.ConfigException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -19,11 +19,11 @@ import org.slf4j.LoggerFactory;
  * Detects a power loss on a node that acknowledges writes before their fsync ({@code log.durability=replicated}). Such
  * a node may lack records that it acknowledged, so it rejoins as if its disks were replaced and does not vote until it
  * has caught up ({@code cluster/replication/decisions/0002}). A standalone server treats the loss as a {@link
- * Restoration}.
+ * DirectoryRestorer}.
  *
  * <p>A marker file holds the kernel's boot ID. A clean shutdown fsyncs all logs and deletes it.
  */
-public record PowerLossMarker(Storage storage, ReplicasAtRest replicas) {
+public record PowerLossMarker(Storage storage, OfflineReplicas replicas) {
     private static final Logger LOG = LoggerFactory.getLogger(PowerLossMarker.class);
     private static final String FILE = "counts-on-power";
     private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
@@ -95,7 +95,7 @@ public record PowerLossMarker(Storage storage, ReplicasAtRest replicas) {
     /** Records a clean shutdown. Call after the last write. */
     void end() throws IOException {
         if (storage.list().contains(FILE) && !read().equals(BROKEN)) {
-            replicas.forceAll();
+            replicas.fsyncAll();
             clear();
         }
     }
@@ -128,6 +128,6 @@ public record PowerLossMarker(Storage storage, ReplicasAtRest replicas) {
 
     private void clear() throws IOException {
         storage.delete(FILE);
-        storage.forceDirectory();
+        storage.fsyncDirectory();
     }
 }

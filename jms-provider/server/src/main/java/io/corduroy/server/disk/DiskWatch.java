@@ -118,7 +118,7 @@ public final class DiskWatch {
         try (LogFile file =
                 observed.list().contains(PROBE_FILE) ? observed.open(PROBE_FILE) : observed.create(PROBE_FILE)) {
             file.write(0, List.of(ByteBuffer.allocate(Long.BYTES).putLong(0, ticks.get())));
-            file.force();
+            file.fsync();
         } catch (IOException e) {
             onWriteFailed(e); // a read-only file system already rejects the opening
         } finally {

@@ -107,8 +107,8 @@ final class WatchedStorage implements Storage {
     }
 
     @Override
-    public void forceDirectory() throws IOException {
-        change(storage::forceDirectory);
+    public void fsyncDirectory() throws IOException {
+        change(storage::fsyncDirectory);
     }
 
     @Override
@@ -164,8 +164,8 @@ final class WatchedStorage implements Storage {
         }
 
         @Override
-        public void force() throws IOException {
-            change(file::force);
+        public void fsync() throws IOException {
+            change(file::fsync);
             watch.onFsynced();
         }
 

@@ -19,12 +19,12 @@ public record Heap(long bytes) {
     }
 
     /** One limit, in bytes. */
-    public long bytes(Share share) {
+    public long bytes(HeapLimit share) {
         return bytes / share.part;
     }
 
     /** One limit that is a count, and no less than a minimum. */
-    public int count(Share share, int atLeast) {
+    public int count(HeapLimit share, int atLeast) {
         return (int) Math.max(atLeast, Math.min(Integer.MAX_VALUE, bytes(share)));
     }
 }

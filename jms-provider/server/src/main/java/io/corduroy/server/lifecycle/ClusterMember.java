@@ -4,20 +4,20 @@ import io.corduroy.protocol.MetadataImage;
 import io.corduroy.replication.Release;
 import io.corduroy.server.admin.InternalClients;
 import io.corduroy.server.cluster.Cluster;
+import io.corduroy.server.cluster.ClusterEnvironment;
 import io.corduroy.server.cluster.ClusterHealth;
 import io.corduroy.server.cluster.PeerPort;
-import io.corduroy.server.cluster.Surroundings;
 import io.corduroy.server.cluster.Topology;
 import io.corduroy.server.config.ConfigException;
-import io.corduroy.server.config.Durability;
+import io.corduroy.server.config.DurabilityMode;
 import io.corduroy.server.config.ListenAddress;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.config.Settings;
 import io.corduroy.server.directory.PowerLossMarker;
 import io.corduroy.server.health.Problem;
 import io.corduroy.server.health.ProblemKind;
-import io.corduroy.server.link.FrontDoor;
-import io.corduroy.server.link.LinkContext.ClusterDoor;
+import io.corduroy.server.link.ClientAcceptor;
+import io.corduroy.server.link.LinkContext.ClusterAcceptor;
 import io.corduroy.transport.loop.Loop;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -30,7 +30,7 @@ public final class ClusterMember implements NodeMode {
     private final int node;
     private final NodeConfig config;
     private final Cluster cluster;
-    private final Readiness readiness;
+    private final ReadinessCheck readiness;
     private final Topology topology;
 
     /**
@@ -38,7 +38,7 @@ public final class ClusterMember implements NodeMode {
      *
      * @param afterLastWrite closed once the disk threads have stopped
      */
-    public ClusterMember(NodePartitions host, Release release, Closeables resources, Closeables afterLastWrite)
+    public ClusterMember(NodePartitions host, Release release, CloseableStack resources, CloseableStack afterLastWrite)
             throws IOException {
         node = host.node();
         config = host.config();
@@ -47,7 +47,7 @@ public final class ClusterMember implements NodeMode {
         }
         PowerLossMarker power = host.powerMark();
         power.revokeVotesIfLost();
-        boolean countsOnPower = config.get(Settings.LOG_DURABILITY) == Durability.REPLICATED;
+        boolean countsOnPower = config.get(Settings.LOG_DURABILITY) == DurabilityMode.REPLICATED;
         if (countsOnPower) {
             power.begin(true);
         }
@@ -55,15 +55,15 @@ public final class ClusterMember implements NodeMode {
                 config,
                 node,
                 host.runners(),
-                host.neighbours(),
+                host.router(),
                 host.disks,
                 host.storage,
                 (atStart, directory, runner, replication) ->
                         PartitionStart.openReplica(host.config(), directory, runner, replication),
-                Surroundings.real(config, host.loops, release),
+                ClusterEnvironment.real(config, host.loops, release),
                 Optional.of(host));
         resources.onClose("the links to other nodes", cluster);
-        readiness = new Readiness(node);
+        readiness = new ReadinessCheck(node);
         cluster.setReady(false);
         topology = new Topology(node, config.get(Settings.NODE_ZONE), cluster::image, Optional.of(cluster));
         if (countsOnPower) {
@@ -87,18 +87,18 @@ public final class ClusterMember implements NodeMode {
     }
 
     @Override
-    public ClusterDoor administration() {
+    public ClusterAcceptor administration() {
         return cluster.desk();
     }
 
     @Override
-    public InternalClients connect(FrontDoor acceptor, Loop loop) {
+    public InternalClients connect(ClientAcceptor acceptor, Loop loop) {
         cluster.whenImageChanges(acceptor::tell);
         return new InternalClients(node, loop, acceptor, PartitionStart::newLogId, cluster);
     }
 
     @Override
-    public void open(Closeables resources) {
+    public void open(CloseableStack resources) {
         resources.onClose("the leaderships", cluster::leave);
     }
 

@@ -30,10 +30,10 @@ public final class FenceMarker {
     }
 
     /** Call it before the node accepts clients. */
-    public static void enforce(NodePartitions host, Closeables resources) throws IOException {
+    public static void enforce(NodePartitions host, CloseableStack resources) throws IOException {
         if (host.storage.list().contains(FILE)) {
             LOG.warn("the directory has the file {}: this node refuses clients, and fences its site", FILE);
-            host.neighbours().fence().hold(true);
+            host.router().fence().hold(true);
             Thread thread = new Thread(() -> record(host), "corduroy-fence");
             thread.setDaemon(true);
             resources.onClose("the pending fence", thread::interrupt);
@@ -43,13 +43,13 @@ public final class FenceMarker {
 
     private static void record(NodePartitions host) {
         MirrorGateway gateway = new MirrorGateway(
-                host.neighbours(), () -> ThreadLocalRandom.current().nextLong());
+                host.router(), () -> ThreadLocalRandom.current().nextLong());
         try {
             while (!isRecorded(gateway)) {
                 Thread.sleep(RETRY_MS);
             }
             host.storage.delete(FILE);
-            host.storage.forceDirectory();
+            host.storage.fsyncDirectory();
             gateway.fence().onNotice(host.runners().get(0).loop()); // lasts until those of the leaders arrive
             gateway.fence().hold(false);
         } catch (IOException e) {

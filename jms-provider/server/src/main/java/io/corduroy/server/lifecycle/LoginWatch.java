@@ -3,7 +3,7 @@ package io.corduroy.server.lifecycle;
 import io.corduroy.broker.access.LoginTable;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.server.admin.ClusterLogins;
-import io.corduroy.server.link.FrontDoor;
+import io.corduroy.server.link.ClientAcceptor;
 import io.corduroy.server.login.UserDirectory;
 import io.corduroy.transport.loop.TaskGuard;
 import java.util.List;
@@ -23,7 +23,7 @@ public final class LoginWatch implements AutoCloseable {
 
     private final UserDirectory directory;
     private final ClusterLogins cluster;
-    private final FrontDoor acceptor;
+    private final ClientAcceptor acceptor;
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(task -> {
         Thread made = new Thread(task, "corduroy-login-watch");
         made.setDaemon(true);
@@ -35,8 +35,9 @@ public final class LoginWatch implements AutoCloseable {
 
     private volatile boolean changing;
 
-    @SuppressWarnings("FutureReturnValueIgnored") public // the task reports its own failures
-    LoginWatch(UserDirectory directory, ClusterLogins cluster, FrontDoor acceptor) {
+    @SuppressWarnings("FutureReturnValueIgnored")
+    public // the task reports its own failures
+    LoginWatch(UserDirectory directory, ClusterLogins cluster, ClientAcceptor acceptor) {
         this.directory = directory;
         this.cluster = cluster;
         this.acceptor = acceptor;

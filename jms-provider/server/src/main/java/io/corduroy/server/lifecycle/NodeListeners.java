@@ -7,8 +7,8 @@ import io.corduroy.server.config.KafkaSettings;
 import io.corduroy.server.config.ListenAddress;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.config.Settings;
-import io.corduroy.server.link.DescriptorShares;
-import io.corduroy.server.link.FrontDoor;
+import io.corduroy.server.link.ClientAcceptor;
+import io.corduroy.server.link.DescriptorLimits;
 import io.corduroy.server.listener.ListenerContext;
 import io.corduroy.server.listener.OrderlyStop;
 import io.corduroy.server.listener.UserLinks;
@@ -72,7 +72,7 @@ public final class NodeListeners {
         this.node = node;
         this.topology = topology;
         this.partitions = partitions;
-        this.sockets = new SocketLimit(() -> DescriptorShares.ofProcess().clientSockets(partitions.getAsInt()));
+        this.sockets = new SocketLimit(() -> DescriptorLimits.ofProcess().clientSockets(partitions.getAsInt()));
     }
 
     public SocketLimit nativeSockets() {
@@ -90,7 +90,7 @@ public final class NodeListeners {
     }
 
     public void warnOfLowFileLimit() {
-        DescriptorShares shares = DescriptorShares.ofProcess();
+        DescriptorLimits shares = DescriptorLimits.ofProcess();
         int needed = shares.limitFor(partitions.getAsInt(), config.get(Settings.LISTEN_MAX_CONNECTIONS));
         if (shares.limit() < needed) {
             LOG.warn(
@@ -114,7 +114,7 @@ public final class NodeListeners {
     public void start(
             NodeLoops loops,
             LinkOptions options,
-            FrontDoor acceptor,
+            ClientAcceptor acceptor,
             Authenticator authenticator,
             UserLinks userLinks,
             ListenerContext.Queries queries,
@@ -193,7 +193,8 @@ public final class NodeListeners {
     }
 
     /** On a port that it shares, the native protocol runs on the gateway's loops. */
-    public TcpListener listenNatively(PortProtocol<?> protocol, InetSocketAddress socket, Loops loops) throws IOException {
+    public TcpListener listenNatively(PortProtocol<?> protocol, InetSocketAddress socket, Loops loops)
+            throws IOException {
         protocols.put(Settings.LISTEN_ADDRESS.key(), protocol);
         TcpListener open = ports.get(socket);
         return open == null ? protocol.listen(loops, socket) : open;

@@ -21,7 +21,7 @@ public record NodeLoops(Loops main, Map<String, Loops> listeners) {
     private static final int FEW_PROCESSORS = 2;
 
     /** The listeners' loops stop first, because a connection that closes notifies its partitions. */
-    public static NodeLoops start(NodeConfig config, Closeables resources) {
+    public static NodeLoops start(NodeConfig config, CloseableStack resources) {
         int count = count(config);
         Loops main = resources.own("the event loops", Loops.start("corduroy", count));
         Map<String, Loops> listeners = new TreeMap<>();

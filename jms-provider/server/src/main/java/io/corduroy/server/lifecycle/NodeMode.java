@@ -7,8 +7,8 @@ import io.corduroy.server.cluster.PeerPort;
 import io.corduroy.server.cluster.Topology;
 import io.corduroy.server.config.ListenAddress;
 import io.corduroy.server.health.Problem;
-import io.corduroy.server.link.FrontDoor;
-import io.corduroy.server.link.LinkContext.ClusterDoor;
+import io.corduroy.server.link.ClientAcceptor;
+import io.corduroy.server.link.LinkContext.ClusterAcceptor;
 import io.corduroy.transport.loop.Loop;
 import java.util.List;
 import java.util.Optional;
@@ -21,13 +21,13 @@ public interface NodeMode {
     Topology topology();
 
     /** Executes cluster commands. */
-    ClusterDoor administration();
+    ClusterAcceptor administration();
 
     /** Publishes later images to the acceptor's clients, and creates the node's own clients. */
-    InternalClients connect(FrontDoor acceptor, Loop loop);
+    InternalClients connect(ClientAcceptor acceptor, Loop loop);
 
     /** Completes the start, and registers what has to stop before the clients are disconnected. */
-    void open(Closeables resources);
+    void open(CloseableStack resources);
 
     /** Why the state of the partitions fails the readiness probe; empty if it does not. */
     Optional<String> notReady();

@@ -2,18 +2,17 @@ package io.corduroy.server.lifecycle;
 
 import io.corduroy.log.storage.Storage;
 import io.corduroy.metadata.PartitionCounts;
-import io.corduroy.server.Node;
+import io.corduroy.server.cluster.OfflineReplicas;
 import io.corduroy.server.cluster.PartitionHost;
-import io.corduroy.server.cluster.ReplicasAtRest;
 import io.corduroy.server.config.MirrorSettings;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.config.Settings;
 import io.corduroy.server.directory.NodeIdentity;
 import io.corduroy.server.directory.NodeLogs;
 import io.corduroy.server.directory.PowerLossMarker;
-import io.corduroy.server.heap.HeapShares;
+import io.corduroy.server.heap.PartitionHeap;
 import io.corduroy.server.partition.DiskThreads;
-import io.corduroy.server.partition.Neighbours;
+import io.corduroy.server.partition.PartitionRouter;
 import io.corduroy.server.partition.PartitionRunner;
 import io.corduroy.transport.loop.Loop;
 import io.corduroy.transport.loop.Loops;
@@ -30,7 +29,7 @@ import org.slf4j.LoggerFactory;
 /** The runners of a node's partitions, and their count in the {@code node} file. Any thread. */
 public final class NodePartitions implements PartitionHost {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Node.class);
+    private static final Logger LOG = LoggerFactory.getLogger(NodePartitions.class);
 
     public final Storage storage;
 
@@ -42,7 +41,7 @@ public final class NodePartitions implements PartitionHost {
     public final LongSupplier clockMs;
 
     private final NodeConfig given;
-    private final Neighbours neighbours;
+    private final PartitionRouter router;
     private final List<PartitionRunner> runners = new CopyOnWriteArrayList<>();
     private final CompletableFuture<Throwable> anyFailed = new CompletableFuture<>();
     private final CompletableFuture<Throwable> allFailed = new CompletableFuture<>();
@@ -66,17 +65,16 @@ public final class NodePartitions implements PartitionHost {
         this.disks = disks;
         this.clockMs = clockMs;
         fittedCount = identity.counts().created();
-        config = HeapShares.fit(given, fittedCount);
-        neighbours = new Neighbours(
+        config = PartitionHeap.fit(given, fittedCount);
+        router = new PartitionRouter(
                 identity.counts().hashModulus(),
                 NodeLogs.backups(config, storage, identity, () -> clusterId.getAsLong()));
         // A standalone node has no other leader to send its clients to, so its loops may as well wait.
         this.storage = given.isStandalone()
-                ? neighbours.disk().observe(storage)
-                : neighbours.disk().observe(storage, () -> loops.all().stream().anyMatch(Loop::inLoop));
+                ? router.disk().observe(storage)
+                : router.disk().observe(storage, () -> loops.all().stream().anyMatch(Loop::inLoop));
         if (given.dataDirectory().isPresent()) {
-            neighbours
-                    .disk()
+            router.disk()
                     .start(
                             loops.all().get(0),
                             this.storage,
@@ -84,11 +82,11 @@ public final class NodePartitions implements PartitionHost {
                             !given.isStandalone(),
                             this::fitsASegment);
         }
-        neighbours.grow(identity.counts());
-        neighbours.mirrorBudget().allow(config.get(MirrorSettings.KEEP));
+        router.grow(identity.counts());
+        router.mirrorBudget().allow(config.get(MirrorSettings.KEEP));
         long segmentBytes = NodeLogs.durableLog(config).segmentBytes();
         // Room for the next segments of every log, until what was kept for mirrors is deleted.
-        neighbours.mirrorBudget().watch(() -> this.storage.freeBytes() < (4 + 2L * runners.size()) * segmentBytes);
+        router.mirrorBudget().watch(() -> this.storage.freeBytes() < (4 + 2L * runners.size()) * segmentBytes);
         for (int number = 1; number <= identity.counts().created(); number++) {
             add(number);
         }
@@ -97,7 +95,7 @@ public final class NodePartitions implements PartitionHost {
     @Override
     public PartitionRunner add(int partition) {
         Loop loop = loops.all().get((partition - 1) % loops.all().size());
-        PartitionRunner runner = new PartitionRunner(partition, loop, disks, neighbours, clockMs);
+        PartitionRunner runner = new PartitionRunner(partition, loop, disks, router, clockMs);
         synchronized (runners) {
             runner.setServing(serving);
             runners.add(runner);
@@ -118,7 +116,7 @@ public final class NodePartitions implements PartitionHost {
     private void onFailed(Throwable cause) {
         anyFailed.complete(cause);
         if (runners.stream()
-                .limit(neighbours.counts().created())
+                .limit(router.counts().created())
                 .allMatch(runner -> runner.failure().isPresent())) {
             allFailed.complete(runners.get(0).failure().orElse(cause));
         }
@@ -140,7 +138,7 @@ public final class NodePartitions implements PartitionHost {
             return;
         }
         fittedCount = count;
-        config = HeapShares.fit(given, count);
+        config = PartitionHeap.fit(given, count);
         runners.forEach(runner -> runner.resizeMemory(NodeLogs.broker(config)));
     }
 
@@ -155,15 +153,15 @@ public final class NodePartitions implements PartitionHost {
 
     PowerLossMarker powerMark() {
         return new PowerLossMarker(
-                storage, new ReplicasAtRest(storage, node(), neighbours::counts, NodeLogs.durableLog(config)));
+                storage, new OfflineReplicas(storage, node(), router::counts, NodeLogs.durableLog(config)));
     }
 
     public Optional<PartitionRunner> firstFailed() {
         return runners.stream().filter(runner -> runner.failure().isPresent()).findFirst();
     }
 
-    public Neighbours neighbours() {
-        return neighbours;
+    public PartitionRouter router() {
+        return router;
     }
 
     /** A view that also shows partitions added later. */

@@ -1,16 +1,15 @@
 package io.corduroy.server.lifecycle;
 
 import io.corduroy.broker.PartitionEngine;
-import io.corduroy.broker.Replication;
+import io.corduroy.broker.ReplicationStatus;
 import io.corduroy.log.OpenedLog;
 import io.corduroy.log.PartitionLog;
 import io.corduroy.log.storage.Storage;
-import io.corduroy.server.Node;
 import io.corduroy.server.cluster.Cluster;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.directory.NodeLogs;
-import io.corduroy.server.partition.PartitionRunner.PartitionIdentity;
 import io.corduroy.server.partition.PartitionRunner;
+import io.corduroy.server.partition.PartitionRunner.PartitionIdentity;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -26,7 +25,7 @@ import org.slf4j.LoggerFactory;
 public final class PartitionStart {
     public static final long START_TIMEOUT_MS = 60_000;
 
-    private static final Logger LOG = LoggerFactory.getLogger(Node.class);
+    private static final Logger LOG = LoggerFactory.getLogger(PartitionStart.class);
 
     private PartitionStart() {}
 
@@ -73,7 +72,8 @@ public final class PartitionStart {
     }
 
     static Cluster.Opened openReplica(
-            NodeConfig config, Storage storage, PartitionRunner runner, Replication replication) throws IOException {
+            NodeConfig config, Storage storage, PartitionRunner runner, ReplicationStatus replication)
+            throws IOException {
         int number = runner.number();
         OpenedLog opened = open(config, storage, number);
         OpenedLog transients = PartitionLog.open(NodeLogs.transients(storage, number), NodeLogs.transientLog(config));

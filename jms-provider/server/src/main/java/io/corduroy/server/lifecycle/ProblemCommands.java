@@ -3,9 +3,9 @@ package io.corduroy.server.lifecycle;
 import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.InvalidArgumentException;
-import io.corduroy.server.health.Isolation;
+import io.corduroy.server.health.IsolationNotice;
 import io.corduroy.server.health.Problem;
-import io.corduroy.server.link.LinkContext.ClusterDoor;
+import io.corduroy.server.link.LinkContext.ClusterAcceptor;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -17,7 +17,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /** Adds the problems to the cluster commands of a standalone node or a cluster member. Any thread. */
-public record ProblemCommands(ClusterDoor others, Supplier<List<Problem>> problems) implements ClusterDoor {
+public record ProblemCommands(ClusterAcceptor others, Supplier<List<Problem>> problems) implements ClusterAcceptor {
     @Override
     public CompletionStage<List<Map<String, String>>> administer(AdminRequest request) throws InvalidArgumentException {
         return switch (request.verb()) {
@@ -35,7 +35,7 @@ public record ProblemCommands(ClusterDoor others, Supplier<List<Problem>> proble
     }
 
     @Override
-    public Optional<Isolation> isolation() {
+    public Optional<IsolationNotice> isolation() {
         return others.isolation();
     }
 

@@ -5,21 +5,21 @@ import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.InvalidArgumentException;
-import io.corduroy.protocol.MetadataImage.PartitionInfo;
 import io.corduroy.protocol.MetadataImage;
+import io.corduroy.protocol.MetadataImage.PartitionInfo;
 import io.corduroy.server.admin.InternalClients;
 import io.corduroy.server.cluster.GrowthRequests;
 import io.corduroy.server.cluster.Topology;
-import io.corduroy.server.config.Durability;
+import io.corduroy.server.config.DurabilityMode;
 import io.corduroy.server.config.Settings;
 import io.corduroy.server.directory.PowerLossMarker;
 import io.corduroy.server.heap.Heap;
-import io.corduroy.server.heap.HeapShares;
-import io.corduroy.server.link.FrontDoor;
-import io.corduroy.server.link.LinkContext.ClusterDoor;
+import io.corduroy.server.heap.PartitionHeap;
+import io.corduroy.server.link.ClientAcceptor;
+import io.corduroy.server.link.LinkContext.ClusterAcceptor;
 import io.corduroy.server.partition.PartitionActivation;
-import io.corduroy.server.partition.PartitionRunner.PartitionIdentity;
 import io.corduroy.server.partition.PartitionRunner;
+import io.corduroy.server.partition.PartitionRunner.PartitionIdentity;
 import io.corduroy.transport.loop.Loop;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -40,7 +40,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Starts the partitions of a standalone node, and adds more while it runs. Any thread. */
-public final class StandalonePartitions implements NodeMode, ClusterDoor {
+public final class StandalonePartitions implements NodeMode, ClusterAcceptor {
     private static final Logger LOG = LoggerFactory.getLogger(StandalonePartitions.class);
     private static final long ACTIVATION_TIMEOUT_MS = 15_000;
     private static final int POLL_MS = 10;
@@ -70,15 +70,15 @@ public final class StandalonePartitions implements NodeMode, ClusterDoor {
      *
      * @param afterLastWrite closed once the disk threads have stopped
      */
-    public StandalonePartitions(NodePartitions partitions, Closeables afterLastWrite) throws IOException {
+    public StandalonePartitions(NodePartitions partitions, CloseableStack afterLastWrite) throws IOException {
         this.node = partitions.node();
         this.partitions = partitions;
-        activation = new PartitionActivation(partitions.runners().get(0), partitions.neighbours(), prepared::set);
+        activation = new PartitionActivation(partitions.runners().get(0), partitions.router(), prepared::set);
         startUpTo(counts().created());
         image = currentImage();
         topology = new Topology(node, partitions.config().get(Settings.NODE_ZONE), this::image, Optional.empty());
         PowerLossMarker power = partitions.powerMark();
-        boolean countsOnPower = partitions.config().get(Settings.LOG_DURABILITY) != Durability.FSYNC
+        boolean countsOnPower = partitions.config().get(Settings.LOG_DURABILITY) != DurabilityMode.FSYNC
                 && partitions.config().dataDirectory().isPresent()
                 && PowerLossMarker.isSupported();
         power.begin(countsOnPower);
@@ -100,12 +100,12 @@ public final class StandalonePartitions implements NodeMode, ClusterDoor {
     }
 
     @Override
-    public ClusterDoor administration() {
+    public ClusterAcceptor administration() {
         return this;
     }
 
     @Override
-    public InternalClients connect(FrontDoor acceptor, Loop loop) {
+    public InternalClients connect(ClientAcceptor acceptor, Loop loop) {
         whenChanged = acceptor::tell;
         return new InternalClients(node, loop, acceptor, PartitionStart::newLogId);
     }
@@ -117,7 +117,7 @@ public final class StandalonePartitions implements NodeMode, ClusterDoor {
 
     /** Activates partitions whose addition was interrupted. */
     @Override
-    public void open(Closeables resources) {
+    public void open(CloseableStack resources) {
         resources.onClose("the addition of partitions", this::close);
         try {
             activate();
@@ -133,7 +133,7 @@ public final class StandalonePartitions implements NodeMode, ClusterDoor {
             case CLUSTER_STATUS -> CompletableFuture.completedFuture(List.of(status()));
             case CLUSTER_SETTINGS -> CompletableFuture.completedFuture(GrowthRequests.settings(counts(), 1));
             case CLUSTER_MOVES -> CompletableFuture.completedFuture(GrowthRequests.moves(counts()));
-            default -> ClusterDoor.NONE.administer(request);
+            default -> ClusterAcceptor.NONE.administer(request);
         };
     }
 
@@ -153,7 +153,7 @@ public final class StandalonePartitions implements NodeMode, ClusterDoor {
     }
 
     private synchronized CompletionStage<List<Map<String, String>>> grow(int total) throws InvalidArgumentException {
-        long fitting = HeapShares.maxPartitions(Heap.of(partitions.config()));
+        long fitting = PartitionHeap.maxPartitions(Heap.of(partitions.config()));
         if (total > counts().created() && total > fitting) {
             throw new InvalidArgumentException(
                     "the heap has room for " + fitting + " partitions, not " + total + "; raise -Xmx first");
@@ -216,11 +216,11 @@ public final class StandalonePartitions implements NodeMode, ClusterDoor {
 
     private void store(PartitionCounts counts) throws IOException {
         partitions.store(counts);
-        partitions.neighbours().grow(counts);
+        partitions.router().grow(counts);
     }
 
     private PartitionCounts counts() {
-        return partitions.neighbours().counts();
+        return partitions.router().counts();
     }
 
     private MetadataImage currentImage() {

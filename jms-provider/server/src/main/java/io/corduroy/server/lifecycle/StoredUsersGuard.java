@@ -5,7 +5,7 @@ import io.corduroy.log.storage.Storage;
 import io.corduroy.server.cluster.DirectoryMark;
 import io.corduroy.server.config.LoginSettings;
 import io.corduroy.server.config.NodeConfig;
-import io.corduroy.server.link.FrontDoor;
+import io.corduroy.server.link.ClientAcceptor;
 import io.corduroy.server.login.Authentication;
 import io.corduroy.server.login.Authenticator;
 import io.corduroy.server.login.Identity;
@@ -44,7 +44,7 @@ public final class StoredUsersGuard {
     private volatile @Nullable Runnable joining;
 
     public StoredUsersGuard(NodeConfig config, Authenticator configured, Supplier<AccessPolicy> policy) {
-        this.applies = !configured.vouches() && !config.get(LoginSettings.IGNORE_STORED_USERS);
+        this.applies = !configured.verifiesUsers() && !config.get(LoginSettings.IGNORE_STORED_USERS);
         this.configured = configured;
         this.policy = policy;
     }
@@ -75,7 +75,7 @@ public final class StoredUsersGuard {
     }
 
     /** Ends the connections that the node accepted before it learned of the users. Call it regularly. */
-    public void review(FrontDoor clients, StoredLogins cluster, BooleanSupplier lacksReplica) {
+    public void review(ClientAcceptor clients, StoredLogins cluster, BooleanSupplier lacksReplica) {
         if (applies && !cluster.isKnown() && (joining != null || lacksReplica.getAsBoolean())) {
             cluster.refresh(); // for the next review
         }
@@ -132,7 +132,7 @@ public final class StoredUsersGuard {
         }
 
         @Override
-        public boolean vouches() {
+        public boolean verifiesUsers() {
             return false;
         }
     }

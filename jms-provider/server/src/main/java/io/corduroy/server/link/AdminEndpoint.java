@@ -47,7 +47,7 @@ public interface AdminEndpoint {
     }
 
     /** Permits everything and executes cluster requests; clients send other requests to the partitions. */
-    static AdminEndpoint ofCluster(LinkContext.ClusterDoor cluster) {
+    static AdminEndpoint ofCluster(LinkContext.ClusterAcceptor cluster) {
         return new AdminEndpoint() {
             @Override
             public void authorizeMirror(
@@ -70,7 +70,9 @@ public interface AdminEndpoint {
 
     /** Carries out a request about the cluster. Any other fails, and the client repeats it or asks the partitions. */
     static void askCluster(
-            LinkContext.ClusterDoor cluster, AdminRequest request, Completion<List<Map<String, String>>> completion) {
+            LinkContext.ClusterAcceptor cluster,
+            AdminRequest request,
+            Completion<List<Map<String, String>>> completion) {
         BiConsumer<ErrorCode, String> refuse = (code, text) -> completion.onFailed(Failure.refused(code, text));
         if (!request.verb().isOfCluster()) {
             completion.onFailed(

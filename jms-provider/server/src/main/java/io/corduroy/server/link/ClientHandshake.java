@@ -1,7 +1,7 @@
 package io.corduroy.server.link;
 
 import io.corduroy.broker.access.AuditLog;
-import io.corduroy.broker.state.client.Producer;
+import io.corduroy.broker.state.client.ProducerSequences;
 import io.corduroy.protocol.AccessTokens;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.Inspection;
@@ -15,8 +15,8 @@ import io.corduroy.protocol.mirror.MirrorRequest;
 import io.corduroy.server.access.UserQuota;
 import io.corduroy.server.login.Authentication;
 import io.corduroy.server.login.Authenticator;
-import io.corduroy.server.login.Grant;
 import io.corduroy.server.login.Identity;
+import io.corduroy.server.login.PasswordProof;
 import io.corduroy.server.partition.ClientLogin;
 import io.corduroy.transport.Link;
 import io.corduroy.transport.loop.Cancellable;
@@ -45,8 +45,8 @@ final class ClientHandshake {
     private final ClientFrame.Hello hello;
     private final String user;
     private long lifetimeMs;
-    private Optional<Grant> grant = Optional.empty();
-    private Optional<Cancellable> patience = Optional.empty();
+    private Optional<PasswordProof> grant = Optional.empty();
+    private Optional<Cancellable> timeout = Optional.empty();
 
     ClientHandshake(ServerLink owner, LinkContext context, ClientRegistry registry, ClientFrame.Hello hello) {
         this.owner = owner;
@@ -122,7 +122,7 @@ final class ClientHandshake {
             // A client without proofs repeats a login after NOT_LEADER, but gives up when its own handshake timeout
             // passes.
             ErrorCode repeat = canResume() ? ErrorCode.LOGIN_PENDING : ErrorCode.NOT_LEADER;
-            patience = Optional.of(link.loop().schedule(PENDING_MS, () -> {
+            timeout = Optional.of(link.loop().schedule(PENDING_MS, () -> {
                 if (owner.isAdmitting() && context.authenticator().isWaiting(login)) {
                     owner.refuseNow(repeat, "the password waits for its check behind other logins");
                 }
@@ -140,7 +140,7 @@ final class ClientHandshake {
     }
 
     private void onAuthenticated(int version, Authentication result) {
-        patience.ifPresent(Cancellable::cancel);
+        timeout.ifPresent(Cancellable::cancel);
         if (result.verdict() == Authenticator.Verdict.REJECTED) {
             owner.audit(AuditLog.Outcome.DENIED, AccessTokens.masked(user), "authentication failed");
         }
@@ -172,7 +172,7 @@ final class ClientHandshake {
                 hello.clientId(),
                 identity.isAnonymous() ? user : identity.user(),
                 identity.user(),
-                identity.isAnonymous() ? context.authenticator().vouches() : context.userIdRequired(),
+                identity.isAnonymous() ? context.authenticator().verifiesUsers() : context.userIdRequired(),
                 hello.resumable(),
                 hello.product(),
                 owner.peer(),
@@ -210,16 +210,16 @@ final class ClientHandshake {
         }
         Optional<UserQuota> granted = registry.access.connect(client.identity());
         if (granted.isEmpty()) {
-            owner.audit(AuditLog.Outcome.DENIED, client.vouchedUser(), "connection limit reached");
+            owner.audit(AuditLog.Outcome.DENIED, client.verifiedUser(), "connection limit reached");
             owner.refuseNow(
                     ErrorCode.RESOURCE_EXHAUSTED,
                     "this user has reached the connection limit; see \"corduroy acl list\"");
             return;
         }
-        if (!client.vouchedUser().isEmpty()) {
+        if (!client.verifiedUser().isEmpty()) {
             owner.audit(
                     AuditLog.Outcome.ALLOWED,
-                    client.vouchedUser(),
+                    client.verifiedUser(),
                     client.instance().toString());
         }
         owner.lease().start(lifetimeMs);
@@ -242,12 +242,12 @@ final class ClientHandshake {
                 context.codec().maxFrameBytes(),
                 context.maxMessageBytes(),
                 context.wholeBytes(),
-                context.pieceBytes(),
+                context.chunkBytes(),
                 context.heartbeatMs(),
-                client.vouchedUser(),
+                client.verifiedUser(),
                 client.userIdRequired(),
                 owner.timeForClient(),
-                quota.limitWindow(Producer.MAX_UNCONFIRMED),
+                quota.limitWindow(ProducerSequences.MAX_UNCONFIRMED),
                 context.inMemory() && WireFeature.IN_MEMORY_FLAG.isIn(version));
     }
 }

@@ -3,7 +3,7 @@ package io.corduroy.server.link;
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.server.access.NodeAccess;
 import io.corduroy.server.heap.Heap;
-import io.corduroy.server.heap.Share;
+import io.corduroy.server.heap.HeapLimit;
 import io.corduroy.server.partition.ClientLogin;
 import io.corduroy.server.partition.MirrorGateway;
 import io.corduroy.transport.loop.Loop;
@@ -61,7 +61,7 @@ final class ClientRegistry {
     }
 
     ClientRegistry(int maxLinks, Heap heap) {
-        handoffRoomBytes = new AtomicLong(heap.bytes(Share.HANDOFF));
+        handoffRoomBytes = new AtomicLong(heap.bytes(HeapLimit.HANDOFF));
         this.maxLinks = maxLinks;
     }
 

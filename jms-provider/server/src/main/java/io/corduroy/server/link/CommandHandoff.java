@@ -11,9 +11,9 @@ import io.corduroy.protocol.frame.ClientFrame.Processing;
 import io.corduroy.protocol.frame.ClientFrame.Receipt;
 import io.corduroy.protocol.frame.ClientFrame.Release;
 import io.corduroy.protocol.frame.ClientFrame.Send;
-import io.corduroy.protocol.frame.ClientFrame.SendPiece;
+import io.corduroy.protocol.frame.ClientFrame.SendChunk;
 import io.corduroy.protocol.frame.ClientFrame.SendRun;
-import io.corduroy.server.partition.PartitionDoor;
+import io.corduroy.server.partition.PartitionAcceptor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -50,7 +50,7 @@ final class CommandHandoff {
     // Owned by the link's loop.
     private List<Command> burst = new ArrayList<>();
     private int burstBytes;
-    private @Nullable PartitionDoor destination;
+    private @Nullable PartitionAcceptor destination;
 
     /** @param shared null for a link whose turn ends before that of its loop, so that it would wait for other sockets to be read */
     CommandHandoff(
@@ -67,7 +67,7 @@ final class CommandHandoff {
     }
 
     /** Takes a command whose payloads may be kept. */
-    void add(PartitionDoor target, Command command, int bytes) {
+    void add(PartitionAcceptor target, Command command, int bytes) {
         if (destination != target) {
             endBurst();
             destination = target;
@@ -93,7 +93,7 @@ final class CommandHandoff {
                 || command instanceof Receipt
                 || command instanceof Credit
                 || command instanceof Processing
-                || command instanceof SendPiece
+                || command instanceof SendChunk
                 || command instanceof Append;
         return frequent ? 0 : RARE_COMMAND_BYTES;
     }
@@ -116,7 +116,7 @@ final class CommandHandoff {
 
     /** Submits the collected commands by the end of the loop's turn. Call at the end of the link's turn. */
     void endBurst() {
-        PartitionDoor target = destination;
+        PartitionAcceptor target = destination;
         if (target == null || burst.isEmpty()) {
             return;
         }

@@ -1,20 +1,20 @@
 package io.corduroy.server.link;
 
-import io.corduroy.server.partition.PartitionDoor;
+import io.corduroy.server.partition.PartitionAcceptor;
 import java.util.AbstractList;
 import java.util.List;
 
 /** A read-only view of a node's partitions that also shows those added later. */
-public final class GrowingPartitions extends AbstractList<PartitionDoor> {
-    private final List<? extends PartitionDoor> partitions;
+public final class GrowingPartitions extends AbstractList<PartitionAcceptor> {
+    private final List<? extends PartitionAcceptor> partitions;
 
     /** Wraps a list that any thread may read, and that is only appended to. */
-    public GrowingPartitions(List<? extends PartitionDoor> partitions) {
+    public GrowingPartitions(List<? extends PartitionAcceptor> partitions) {
         this.partitions = partitions;
     }
 
     @Override
-    public PartitionDoor get(int index) {
+    public PartitionAcceptor get(int index) {
         return partitions.get(index);
     }
 

@@ -6,9 +6,9 @@ import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.InvalidArgumentException;
 import io.corduroy.protocol.MetadataImage;
 import io.corduroy.protocol.frame.Frame;
-import io.corduroy.server.health.Isolation;
+import io.corduroy.server.health.IsolationNotice;
 import io.corduroy.server.login.Authenticator;
-import io.corduroy.server.partition.PartitionDoor;
+import io.corduroy.server.partition.PartitionAcceptor;
 import io.corduroy.transport.codec.FrameCodec;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +29,7 @@ import java.util.function.Supplier;
  * @param userIdRequired whether an authenticated user's messages must carry JMSXUserID
  * @param maxMessageBytes longest body
  * @param wholeBytes longer bodies are sent in chunks
- * @param pieceBytes the chunk size
+ * @param chunkBytes the chunk size
  * @param heartbeatMs the server's heartbeat interval
  * @param inMemory whether the node has no data directory
  */
@@ -38,20 +38,20 @@ public record LinkContext(
         FrameCodec<Frame> codec,
         Supplier<MetadataImage> image,
         Supplier<Optional<String>> elsewhere,
-        ClusterDoor cluster,
-        List<PartitionDoor> partitions,
+        ClusterAcceptor cluster,
+        List<PartitionAcceptor> partitions,
         Authenticator authenticator,
         boolean userIdRequired,
         long maxMessageBytes,
         int wholeBytes,
-        int pieceBytes,
+        int chunkBytes,
         int heartbeatMs,
         boolean inMemory) {
 
     /** The cluster administration handler: executes the {@code cluster} commands. Any thread. */
-    public interface ClusterDoor {
+    public interface ClusterAcceptor {
         /** Rejects all requests, for a standalone server. */
-        ClusterDoor NONE = request -> {
+        ClusterAcceptor NONE = request -> {
             throw new InvalidArgumentException("this server is standalone; cluster commands require cluster.nodes");
         };
 
@@ -69,7 +69,7 @@ public record LinkContext(
         }
 
         /** Present while this node is cut off from its cluster. */
-        default Optional<Isolation> isolation() {
+        default Optional<IsolationNotice> isolation() {
             return Optional.empty();
         }
     }

@@ -3,7 +3,7 @@ package io.corduroy.server.link;
 import io.corduroy.broker.access.LoginTable;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.frame.ServerFrame;
-import io.corduroy.server.login.Grant;
+import io.corduroy.server.login.PasswordProof;
 import io.corduroy.server.login.UserDirectory;
 import io.corduroy.server.partition.ClientLogin;
 import java.util.Optional;
@@ -20,7 +20,7 @@ final class LoginStanding {
     private volatile @Nullable Login login;
     private volatile @Nullable Issued issued;
 
-    private record Login(UserDirectory users, String user, String connection, Optional<Grant> grant) {
+    private record Login(UserDirectory users, String user, String connection, Optional<PasswordProof> grant) {
         Optional<String> end() {
             return users.endOf(user, connection, grant);
         }
@@ -38,14 +38,14 @@ final class LoginStanding {
      * Returns why the login no longer holds, as when its user was removed during the check. A forwarded login is watched by the
      * node that has checked it.
      */
-    Optional<String> begin(ClientLogin client, Optional<Grant> grant) {
+    Optional<String> begin(ClientLogin client, Optional<PasswordProof> grant) {
         if (directory.isEmpty()
-                || client.vouchedUser().isEmpty()
+                || client.verifiedUser().isEmpty()
                 || (owner.gateway().isPresent() && owner.isTcp())) {
             return Optional.empty();
         }
         Login begun = new Login(
-                directory.get(), client.vouchedUser(), client.instance().toString(), grant);
+                directory.get(), client.verifiedUser(), client.instance().toString(), grant);
         login = begun;
         return begun.end();
     }

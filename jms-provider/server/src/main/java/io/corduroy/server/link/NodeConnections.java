@@ -61,7 +61,7 @@ record NodeConnections(LinkContext context, ClientRegistry registry, QueryHandle
                 AdminColumn.CLIENT_ID.key(),
                 link.clientName().orElse(client.clientId()),
                 AdminColumn.USER.key(),
-                client.vouchedUser(),
+                client.verifiedUser(),
                 AdminColumn.PEER.key(),
                 client.peer(),
                 AdminColumn.PRODUCT.key(),

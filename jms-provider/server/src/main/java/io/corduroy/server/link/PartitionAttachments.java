@@ -9,7 +9,7 @@ import io.corduroy.server.access.UserQuota;
 import io.corduroy.server.partition.ClientLogin;
 import io.corduroy.server.partition.ClientPort;
 import io.corduroy.server.partition.LoopTasks;
-import io.corduroy.server.partition.PartitionDoor;
+import io.corduroy.server.partition.PartitionAcceptor;
 import io.corduroy.transport.Link;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -91,7 +91,7 @@ final class PartitionAttachments {
         if (number >= attached.length) {
             attached = Arrays.copyOf(attached, number + 1);
         }
-        PartitionDoor target = context.partitions().get(number - 1);
+        PartitionAcceptor target = context.partitions().get(number - 1);
         if (command instanceof ClientFrame.Attach attach) {
             attach(new AttachedPort(target, attach.requestId()));
         }
@@ -156,19 +156,19 @@ final class PartitionAttachments {
         }
     }
 
-    private void onLoopOf(PartitionDoor target, Runnable task) {
+    private void onLoopOf(PartitionAcceptor target, Runnable task) {
         handover.flush();
         LoopTasks.run(target.loop(), task);
     }
 
     /** The client's attachment to one partition, which calls it from its own loop. */
     private final class AttachedPort implements ClientPort {
-        private final PartitionDoor target;
+        private final PartitionAcceptor target;
         private final long requestId;
         /** The client has sent Bye, and the partition has not completed it yet. */
         private boolean owesFarewell;
 
-        AttachedPort(PartitionDoor target, long requestId) {
+        AttachedPort(PartitionAcceptor target, long requestId) {
             this.target = target;
             this.requestId = requestId;
         }
@@ -181,7 +181,7 @@ final class PartitionAttachments {
                 respond(frame);
             }
             if (frame instanceof ServerFrame.Deliver
-                    || frame instanceof ServerFrame.Piece
+                    || frame instanceof ServerFrame.Chunk
                     || frame instanceof ServerFrame.Fetched) {
                 link.dispatchRoom().onDispatched();
             }

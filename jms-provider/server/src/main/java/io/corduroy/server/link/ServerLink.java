@@ -41,9 +41,9 @@ import org.slf4j.LoggerFactory;
  * and {@link PartitionAttachments} routes its commands. Owned by the link's loop.
  *
  * <pre>
- *   STRANGER --Hello--> ADMITTING --accept--> OPEN --Bye--> LEAVING
- *       \                  |                   |               |
- *        `-----------------+------refused------+---> ENDED <---'  (also when the link ends by itself)
+ *   UNAUTHENTICATED --Hello--> ADMITTING --accept--> OPEN --Bye--> LEAVING
+ *          \                      |                   |               |
+ *           `---------------------+------refused------+---> ENDED <---'  (also when the link ends by itself)
  * </pre>
  *
  * <p>A protocol violation, such as a command before Hello or for an unknown partition, closes the link with an error.
@@ -434,9 +434,9 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
     MetadataImage addressed(MetadataImage image) {
         if (inspecting
                 && !isInternal()) { // the client must ask here and be told why not, instead of waiting for a leader
-            return FrontDoor.ledBy(context.node(), image);
+            return ClientAcceptor.ledBy(context.node(), image);
         }
-        return isInternal() || gateway.isPresent() ? FrontDoor.byNodeNumber(image) : image;
+        return isInternal() || gateway.isPresent() ? ClientAcceptor.byNodeNumber(image) : image;
     }
 
     Optional<GatewayClient> gateway() {
@@ -520,7 +520,10 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
             return;
         }
         if (code == ErrorCode.NOT_AUTHORIZED) {
-            audit(AuditLog.Outcome.DENIED, login().map(ClientLogin::vouchedUser).orElse(""), reason);
+            audit(
+                    AuditLog.Outcome.DENIED,
+                    login().map(ClientLogin::verifiedUser).orElse(""),
+                    reason);
         }
         logRefusal(code, reason);
         if (state == State.OPEN) {

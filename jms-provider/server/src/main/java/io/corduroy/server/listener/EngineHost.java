@@ -30,7 +30,7 @@ public abstract class EngineHost implements EngineOutbox {
 
     private final Loop loop;
     private final Dialer dialer;
-    private final Map<Integer, Channel> links = new HashMap<>();
+    private final Map<Integer, EngineChannel> links = new HashMap<>();
     private final ArrayDeque<Runnable> tasks = new ArrayDeque<>(2);
     private final Runnable endTurn = this::endTurn;
     private final List<Runnable> whenDisconnected = new ArrayList<>();
@@ -46,7 +46,7 @@ public abstract class EngineHost implements EngineOutbox {
          *
          * @param client gets the node's frames and exactly one close, but nothing during this call
          */
-        Channel dial(int node, Channel client);
+        EngineChannel dial(int node, EngineChannel client);
     }
 
     @SuppressWarnings("this-escape") // the engine makes no call before it is opened
@@ -108,7 +108,7 @@ public abstract class EngineHost implements EngineOutbox {
 
     /** Lets partitions dispatch again after the client's socket was unwritable. */
     public void onWritable() {
-        links.values().forEach(Channel::onWritable);
+        links.values().forEach(EngineChannel::onWritable);
     }
 
     /** Runs a task once no link is left. After {@link ClientEngine#close}, the client identifier is then free. */
@@ -122,7 +122,7 @@ public abstract class EngineHost implements EngineOutbox {
 
     @Override
     public void connect(int link, String address) {
-        links.put(link, dialer.dial(Integer.parseInt(address), new Channel() {
+        links.put(link, dialer.dial(Integer.parseInt(address), new EngineChannel() {
             @Override
             public void send(Frame frame) {
                 if (frame instanceof ServerFrame received && links.containsKey(link)) {
@@ -152,7 +152,7 @@ public abstract class EngineHost implements EngineOutbox {
 
     @Override
     public void send(int link, ClientFrame frame) {
-        Channel channel = links.get(link);
+        EngineChannel channel = links.get(link);
         if (channel != null) {
             channel.send(frame);
         }
@@ -160,7 +160,7 @@ public abstract class EngineHost implements EngineOutbox {
 
     @Override
     public void close(int link, String reason) {
-        Channel channel = links.remove(link);
+        EngineChannel channel = links.remove(link);
         if (channel != null) {
             channel.close(reason);
         }
@@ -168,7 +168,7 @@ public abstract class EngineHost implements EngineOutbox {
 
     @Override
     public void closeAfter(int link, ClientFrame lastFrame) {
-        Channel channel = links.remove(link);
+        EngineChannel channel = links.remove(link);
         if (channel != null) {
             channel.closeAfter(lastFrame, "the client is closed");
         }

@@ -4,7 +4,7 @@ import io.corduroy.server.cluster.Topology;
 import io.corduroy.server.config.ListenAddress;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.heap.Heap;
-import io.corduroy.server.link.FrontDoor;
+import io.corduroy.server.link.ClientAcceptor;
 import io.corduroy.server.login.Authenticator;
 import io.corduroy.server.partition.NodeClock;
 import io.corduroy.transport.LinkOptions;
@@ -33,7 +33,7 @@ public record ListenerContext(
         NodeConfig config,
         Loops loops,
         LinkOptions linkOptions,
-        FrontDoor acceptor,
+        ClientAcceptor acceptor,
         Authenticator authenticator,
         Topology topology,
         Supplier<Map<Integer, ListenAddress>> advertised,
@@ -49,7 +49,7 @@ public record ListenerContext(
         return Heap.of(config);
     }
 
-    /** Calls a handler in another node's {@link FrontDoor#queryHandlers}. */
+    /** Calls a handler in another node's {@link ClientAcceptor#queryHandlers}. */
     public interface Queries {
         /** Fails if the node does not respond or has no such handler. */
         CompletionStage<List<Map<String, String>>> ask(int node, String name, Map<String, String> arguments);

@@ -34,7 +34,7 @@ public final class LocalLink implements Link<Frame> {
     private final AtomicLong queuedBytes = new AtomicLong();
     private final DispatchRoom room;
     private final Loop loop;
-    private final Channel client;
+    private final EngineChannel client;
     private final HandlerCalls<Frame> handler;
     private final Queue<Frame> toClient = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean deliveryAsked = new AtomicBoolean();
@@ -51,7 +51,7 @@ public final class LocalLink implements Link<Frame> {
     private boolean paused = true;
     private boolean ended;
 
-    private LocalLink(Loop loop, Optional<Link<?>> socket, LinkHandler<Frame> server, Channel client) {
+    private LocalLink(Loop loop, Optional<Link<?>> socket, LinkHandler<Frame> server, EngineChannel client) {
         this.socket = socket;
         this.room = socket.map(Link::dispatchRoom).orElse(DispatchRoom.UNLIMITED);
         this.loop = loop;
@@ -60,16 +60,16 @@ public final class LocalLink implements Link<Frame> {
     }
 
     /** Connects a client on the loop; returns its channel to the server. */
-    public static Channel connect(Loop loop, LinkHandler<Frame> server, Channel client) {
+    public static EngineChannel connect(Loop loop, LinkHandler<Frame> server, EngineChannel client) {
         return start(new LocalLink(loop, Optional.empty(), server, client));
     }
 
     /** The same for an engine that serves a socket. Credit does not count bytes, so dispatch also waits for that socket. */
-    static Channel behind(Link<?> socket, LinkHandler<Frame> server, Channel client) {
+    static EngineChannel behind(Link<?> socket, LinkHandler<Frame> server, EngineChannel client) {
         return start(new LocalLink(socket.loop(), Optional.of(socket), server, client));
     }
 
-    private static Channel start(LocalLink link) {
+    private static EngineChannel start(LocalLink link) {
         LoopTasks.queue(
                 link.loop,
                 () -> { // after the end of a link that this one replaces
@@ -79,7 +79,7 @@ public final class LocalLink implements Link<Frame> {
         return link.new ToServer();
     }
 
-    private final class ToServer implements Channel {
+    private final class ToServer implements EngineChannel {
         @Override
         public void onWritable() {
             LoopTasks.queue(loop, LocalLink.this::resumeDispatch);

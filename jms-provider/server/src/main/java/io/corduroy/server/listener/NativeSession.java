@@ -10,7 +10,7 @@ import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.Frame;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.server.admin.InternalClients;
-import io.corduroy.server.link.FrontDoor;
+import io.corduroy.server.link.ClientAcceptor;
 import io.corduroy.server.login.Authentication;
 import io.corduroy.transport.CloseReason;
 import io.corduroy.transport.Link;
@@ -78,7 +78,7 @@ public final class NativeSession {
      *
      * @param whenEnded gets the reason once the session has ended and its requests have failed
      */
-    public NativeSession(FrontDoor acceptor, Link<?> socket, Consumer<String> whenEnded) {
+    public NativeSession(ClientAcceptor acceptor, Link<?> socket, Consumer<String> whenEnded) {
         this.link = new BridgeLink(socket, this);
         this.whenEnded = whenEnded;
         this.server = acceptor.acceptInVm(link);
@@ -119,7 +119,7 @@ public final class NativeSession {
 
     /** How long the login stays valid; 0 if it does not expire. */
     public long lifetimeMs() {
-        return FrontDoor.loginLifetimeMs(server);
+        return ClientAcceptor.loginLifetimeMs(server);
     }
 
     /** The result of the login, which must have succeeded. */
@@ -149,17 +149,17 @@ public final class NativeSession {
 
     /** Whether requests wait because the user has exceeded the rate limit. */
     public boolean isThrottled() {
-        return FrontDoor.isThrottled(server);
+        return ClientAcceptor.isThrottled(server);
     }
 
     /** For how long requests will still wait because of the rate limit. */
     public int throttleMs() {
-        return (int) Math.min(Integer.MAX_VALUE, FrontDoor.throttleMs(server));
+        return (int) Math.min(Integer.MAX_VALUE, ClientAcceptor.throttleMs(server));
     }
 
     /** The user's rights as this node knows them. The login must have succeeded. */
     public Permissions permissions() {
-        return FrontDoor.permissionsOf(server);
+        return ClientAcceptor.permissionsOf(server);
     }
 
     /** Whether this node leads a partition, according to the image. */

@@ -8,8 +8,8 @@ import io.corduroy.protocol.frame.Frame;
 import io.corduroy.protocol.frame.Heartbeat;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.server.cluster.PeerPort;
+import io.corduroy.server.link.ClientAcceptor;
 import io.corduroy.server.link.ForwardedLogin;
-import io.corduroy.server.link.FrontDoor;
 import io.corduroy.server.link.GatewayClient;
 import io.corduroy.server.login.Authentication;
 import io.corduroy.server.partition.LoopTasks;
@@ -65,14 +65,14 @@ public final class RemoteLinks {
     }
 
     /** Accepts the links of other nodes, with the codec and the budgets of native clients. */
-    public void serve(FrontDoor acceptor, ProtocolCodec codec, long maxHeldBytes, BufferBudget buffers)
+    public void serve(ClientAcceptor acceptor, ProtocolCodec codec, long maxHeldBytes, BufferBudget buffers)
             throws IOException {
         port.host(new MultiplexedTransport<>(codec, options, sockets)
                 .asGuest(maxHeldBytes, buffers, link -> acceptor.acceptForwarded(clusterId.getAsLong())));
     }
 
     /** Connects an engine whose own node has accepted it. */
-    Channel connect(Loop loop, int node, GatewayClient client, Channel engine) {
+    EngineChannel connect(Loop loop, int node, GatewayClient client, EngineChannel engine) {
         Outgoing outgoing = new Outgoing(node, client, engine);
         port.addressOf(node)
                 .ifPresentOrElse(
@@ -88,14 +88,14 @@ public final class RemoteLinks {
     }
 
     /** The engine's end of a link. It adds the login and the heartbeats. On the engine's loop. */
-    private final class Outgoing implements Channel, LinkHandler<Frame> {
+    private final class Outgoing implements EngineChannel, LinkHandler<Frame> {
         private final int node;
         private final GatewayClient client;
-        private final Channel engine;
+        private final EngineChannel engine;
         private Optional<Link<Frame>> link = Optional.empty();
         private Optional<Cancellable> byeTimer = Optional.empty();
 
-        Outgoing(int node, GatewayClient client, Channel engine) {
+        Outgoing(int node, GatewayClient client, EngineChannel engine) {
             this.node = node;
             this.client = client;
             this.engine = engine;

@@ -1,7 +1,7 @@
 package io.corduroy.server.listener;
 
 import io.corduroy.protocol.frame.Frame;
-import io.corduroy.server.link.FrontDoor;
+import io.corduroy.server.link.ClientAcceptor;
 import io.corduroy.server.link.GatewayClient;
 import io.corduroy.server.login.Authenticator;
 import io.corduroy.transport.Link;
@@ -12,12 +12,12 @@ import java.util.function.Consumer;
 /** Connects the engines of gateway clients to nodes, each with the rights and limits of its user. Any thread. */
 public final class UserLinks {
     private final int node;
-    private final FrontDoor acceptor;
+    private final ClientAcceptor acceptor;
     private final Authenticator authenticator;
     private final Optional<RemoteLinks> remote;
 
     /** For a standalone node. */
-    public UserLinks(int node, FrontDoor acceptor, Authenticator authenticator) {
+    public UserLinks(int node, ClientAcceptor acceptor, Authenticator authenticator) {
         this(node, acceptor, authenticator, Optional.empty());
     }
 
@@ -26,7 +26,7 @@ public final class UserLinks {
         return new UserLinks(node, acceptor, authenticator, Optional.of(others));
     }
 
-    private UserLinks(int node, FrontDoor acceptor, Authenticator authenticator, Optional<RemoteLinks> remote) {
+    private UserLinks(int node, ClientAcceptor acceptor, Authenticator authenticator, Optional<RemoteLinks> remote) {
         this.remote = remote;
         this.node = node;
         this.acceptor = acceptor;

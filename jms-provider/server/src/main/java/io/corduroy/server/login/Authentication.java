@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param grant present if the user is one of a {@link UserDirectory}
  */
 public record Authentication(
-        Verdict verdict, Identity identity, long lifetimeMs, String reason, Optional<Grant> grant) {
+        Verdict verdict, Identity identity, long lifetimeMs, String reason, Optional<PasswordProof> grant) {
 
     /** The credentials are wrong. */
     public static final Authentication REJECTED = new Authentication(Verdict.REJECTED, Identity.ANONYMOUS);
@@ -33,7 +33,7 @@ public record Authentication(
         this(verdict, identity, lifetimeMs, reason, Optional.empty());
     }
 
-    static Authentication granted(String user, Grant grant) {
+    static Authentication granted(String user, PasswordProof grant) {
         return new Authentication(Verdict.ACCEPTED, Identity.of(user), 0, "", Optional.of(grant));
     }
 

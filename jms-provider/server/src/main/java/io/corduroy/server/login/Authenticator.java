@@ -21,7 +21,7 @@ public interface Authenticator {
         }
 
         @Override
-        public boolean vouches() {
+        public boolean verifiesUsers() {
             return false;
         }
     };
@@ -102,7 +102,9 @@ public interface Authenticator {
         return authenticate(login)
                 .thenApply(verdict -> new Authentication(
                         verdict,
-                        verdict == Verdict.ACCEPTED && vouches() ? Identity.of(login.user()) : Identity.ANONYMOUS));
+                        verdict == Verdict.ACCEPTED && verifiesUsers()
+                                ? Identity.of(login.user())
+                                : Identity.ANONYMOUS));
     }
 
     /** The users who can log in with SCRAM; empty if there is no source that stores their keys. */
@@ -131,7 +133,7 @@ public interface Authenticator {
     }
 
     /** Whether accepted user names are verified, so that messages may carry them as JMSXUserID. */
-    default boolean vouches() {
+    default boolean verifiesUsers() {
         return true;
     }
 }

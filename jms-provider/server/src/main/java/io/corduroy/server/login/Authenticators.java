@@ -1,8 +1,8 @@
 package io.corduroy.server.login;
 
 import io.corduroy.server.config.ConfigException;
-import io.corduroy.server.config.LoginSettings.CertificateName;
 import io.corduroy.server.config.LoginSettings;
+import io.corduroy.server.config.LoginSettings.CertificateName;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.config.OAuthSettings;
 import io.corduroy.server.config.Settings;

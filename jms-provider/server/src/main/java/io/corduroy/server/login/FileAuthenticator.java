@@ -221,7 +221,7 @@ public final class FileAuthenticator implements Authenticator {
         long version = directory.versionOfNewGrants(); // before the account, so that a later revocation covers it
         List<Secret> secrets = secretsOf(login.user());
         StoredLogins cluster = directory.cluster();
-        Optional<Grant> proved = login.resumption()
+        Optional<PasswordProof> proved = login.resumption()
                 .filter(given -> !secrets.isEmpty())
                 .flatMap(given -> LoginProof.verify(
                         cluster.policy().logins(), login.user(), given.connection(), given.proof(), cluster.nowMs()));
@@ -230,7 +230,7 @@ public final class FileAuthenticator implements Authenticator {
         }
         return checks.check(attempt, secrets, directory.hashDecoy())
                 .thenApply(result -> result.verdict() == Verdict.ACCEPTED
-                        ? Authentication.granted(login.user(), new Grant(result.secret(), version))
+                        ? Authentication.granted(login.user(), new PasswordProof(result.secret(), version))
                         : new Authentication(result.verdict(), Identity.ANONYMOUS));
     }
 }

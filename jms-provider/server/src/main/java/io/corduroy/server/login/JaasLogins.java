@@ -37,7 +37,7 @@ final class JaasLogins {
     private static final long REMEMBERED_NS = TimeUnit.SECONDS.toNanos(10);
 
     private final JaasFile file;
-    private final Rejections<Long> rejectedNs = new Rejections<>();
+    private final RejectionCache<Long> rejectedNs = new RejectionCache<>();
     private final List<String> groupClasses;
     private final RoundRobinQueue<Runnable> turns = new RoundRobinQueue<>(MAX_WAITING_OF_HOST, MAX_WAITING);
     private final ThreadPoolExecutor threads;
@@ -61,7 +61,7 @@ final class JaasLogins {
         String digest = rejectedNs.digest(login.user(), login.password());
         Long lastNs = rejectedNs.get(digest);
         if (lastNs != null && System.nanoTime() - lastNs < REMEMBERED_NS) {
-            return Rejections.delayed(Authentication.REJECTED);
+            return RejectionCache.delayed(Authentication.REJECTED);
         }
         CompletableFuture<Authentication> result = new CompletableFuture<>();
         Runnable task = () -> {

@@ -2,7 +2,7 @@ package io.corduroy.server.login;
 
 import io.corduroy.protocol.NearestName;
 import io.corduroy.server.config.ConfigException;
-import io.corduroy.server.config.Secrets;
+import io.corduroy.server.config.SecretSettings;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -187,7 +187,7 @@ final class LdapDirectory {
 
     private String bindPassword() {
         if (options.containsKey("bindPasswordFile")) {
-            return Secrets.read(option("bindPasswordFile", ""), WHERE + ": bindPasswordFile");
+            return SecretSettings.read(option("bindPasswordFile", ""), WHERE + ": bindPasswordFile");
         }
         return System.getenv().getOrDefault(option("bindPasswordEnv", ""), "");
     }

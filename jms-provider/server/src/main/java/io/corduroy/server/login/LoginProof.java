@@ -19,7 +19,7 @@ final class LoginProof {
     private LoginProof() {}
 
     /** The table must have a key. */
-    static String issue(LoginTable table, String user, String connection, Grant grant, long nowMs) {
+    static String issue(LoginTable table, String user, String connection, PasswordProof grant, long nowMs) {
         byte[] claim = ByteBuffer.allocate(CLAIM_BYTES)
                 .putLong(nowMs + LoginTable.PROOF_LIFE_MS)
                 .putLong(grant.secret())
@@ -29,7 +29,7 @@ final class LoginProof {
     }
 
     /** Empty if it is malformed, forged, another's, expired or revoked. */
-    static Optional<Grant> verify(LoginTable table, String user, String connection, String proof, long nowMs) {
+    static Optional<PasswordProof> verify(LoginTable table, String user, String connection, String proof, long nowMs) {
         byte[] given;
         try {
             given = Base64.getDecoder().decode(proof);
@@ -42,7 +42,7 @@ final class LoginProof {
         }
         ByteBuffer claim = ByteBuffer.wrap(given);
         boolean expired = claim.getLong() <= nowMs;
-        Grant grant = new Grant(claim.getLong(), claim.getLong());
+        PasswordProof grant = new PasswordProof(claim.getLong(), claim.getLong());
         return expired || table.revokes(user, connection, grant.version()) ? Optional.empty() : Optional.of(grant);
     }
 

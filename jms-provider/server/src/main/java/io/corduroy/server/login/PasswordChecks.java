@@ -35,10 +35,10 @@ final class PasswordChecks {
     private final ThreadPoolExecutor threads;
     private final RoundRobinQueue<Runnable> turns =
             new RoundRobinQueue<>(MAX_WAITING_OF_USER, MAX_WAITING_OF_HOST, MAX_WAITING);
-    private final Rejections<String> wrong = new Rejections<>();
+    private final RejectionCache<String> wrong = new RejectionCache<>();
 
     /** By credentials, the ID of their secret. Guarded by itself. */
-    private final Map<String, Long> right = Rejections.leastRecentlyUsed(MAX_KNOWN);
+    private final Map<String, Long> right = RejectionCache.leastRecentlyUsed(MAX_KNOWN);
 
     /** By credentials. Identical logins, as from a pool, share one check. */
     private final Map<String, Pending> pending = new ConcurrentHashMap<>();
@@ -77,7 +77,7 @@ final class PasswordChecks {
             }
         }
         if (stored.equals(wrong.get(digest))) {
-            return Rejections.delayed(REJECTED);
+            return RejectionCache.delayed(REJECTED);
         } else if (same != null && same.stored().equals(stored)) {
             return same.result();
         }

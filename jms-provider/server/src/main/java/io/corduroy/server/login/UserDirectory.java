@@ -119,7 +119,7 @@ public final class UserDirectory {
     }
 
     /** Why a connection must end; empty if it may go on. Without a grant, it has logged in by other means than a password. */
-    public Optional<String> endOf(String user, String connection, Optional<Grant> grant) {
+    public Optional<String> endOf(String user, String connection, Optional<PasswordProof> grant) {
         boolean exists = file.keeps(user) || (!isInFile(user) && isStoredAndEnabled(user));
         if (!exists && (grant.isPresent() || accountOf(user).isPresent())) {
             return Optional.of("the user was removed or disabled");
@@ -137,10 +137,10 @@ public final class UserDirectory {
     }
 
     /** A proof of a login, for its connection; empty while the cluster has no key. */
-    public Optional<String> proofOf(String user, String connection, Grant grant) {
+    public Optional<String> proofOf(String user, String connection, PasswordProof grant) {
         AccessPolicy policy = cluster.policy();
         // A version from a clock that is ahead would outlast revocations.
-        Grant known = new Grant(grant.secret(), Math.min(grant.version(), policy.version()));
+        PasswordProof known = new PasswordProof(grant.secret(), Math.min(grant.version(), policy.version()));
         return policy.logins().proofKey().isEmpty()
                 ? Optional.empty()
                 : Optional.of(LoginProof.issue(policy.logins(), user, connection, known, cluster.nowMs()));
@@ -152,7 +152,7 @@ public final class UserDirectory {
     }
 
     /** Which password a connection has logged in with: current, old, or replaced if that no longer works. */
-    public String passwordOf(String user, Grant grant) {
+    public String passwordOf(String user, PasswordProof grant) {
         int index = lookUp(user)
                 .map(found -> found.secretIds().indexOf(grant.secret()))
                 .orElse(-1);

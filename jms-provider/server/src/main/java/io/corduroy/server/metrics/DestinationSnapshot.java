@@ -32,7 +32,7 @@ public record DestinationSnapshot(
         long oldestMessageAgeMs,
         long retained,
         long retainedBytes,
-        Rates rates,
+        MessageRates rates,
         long sent,
         long acknowledged,
         long redelivered,
@@ -47,7 +47,24 @@ public record DestinationSnapshot(
     /** The sum of the destinations that are not reported individually. */
     public static DestinationSnapshot others(Iterable<DestinationSnapshot> destinations) {
         DestinationSnapshot sum = new DestinationSnapshot(
-                "destinations", "others", 0, 0, 0, 0, 0, Rates.NONE, 0, 0, 0, 0, 0, 0, 0, 0, DispatchSnapshot.NONE, 0);
+                "destinations",
+                "others",
+                0,
+                0,
+                0,
+                0,
+                0,
+                MessageRates.NONE,
+                0,
+                0,
+                0,
+                0,
+                0,
+                0,
+                0,
+                0,
+                DispatchSnapshot.NONE,
+                0);
         for (DestinationSnapshot each : destinations) {
             sum = new DestinationSnapshot(
                     sum.kind,
@@ -73,7 +90,7 @@ public record DestinationSnapshot(
     }
 
     /** Adds another queue or stream partition of the same destination. */
-    public DestinationSnapshot plusShare(DestinationSnapshot other) {
+    public DestinationSnapshot plusQueuePartition(DestinationSnapshot other) {
         DestinationSnapshot sum = others(List.of(this, other));
         return new DestinationSnapshot(
                 kind,
@@ -92,7 +109,7 @@ public record DestinationSnapshot(
                 sum.dropped,
                 sum.compacted,
                 sum.uncompacted,
-                dispatch.plusShare(other.dispatch),
+                dispatch.plusQueuePartition(other.dispatch),
                 sum.bytes);
     }
 

@@ -13,7 +13,7 @@ public record DispatchSnapshot(long consumers, long inFlight, long scheduled, lo
     public static final DispatchSnapshot NONE = new DispatchSnapshot(0, 0, 0, 0, 0);
 
     /** Adds another queue or stream partition of the same destination, which has the same consumers. */
-    DispatchSnapshot plusShare(DispatchSnapshot other) {
+    DispatchSnapshot plusQueuePartition(DispatchSnapshot other) {
         return new DispatchSnapshot(
                 Math.max(consumers, other.consumers),
                 inFlight + other.inFlight,

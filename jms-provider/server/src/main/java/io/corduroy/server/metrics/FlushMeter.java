@@ -24,7 +24,7 @@ public final class FlushMeter {
     /** Counts one flush. On the thread that has run it; a log's flushes follow each other. */
     public void record(FlushTask task, long durationNs) {
         flushes.setRelease(flushes.getPlain() + 1);
-        if (task.forces()) {
+        if (task.fsyncs()) {
             fsyncs.setRelease(fsyncs.getPlain() + 1);
             fsyncLatency.record(durationNs);
         }
@@ -41,7 +41,7 @@ public final class FlushMeter {
     }
 
     /** Fsyncs so far. */
-    public long forces() {
+    public long fsyncs() {
         return fsyncs.get();
     }
 

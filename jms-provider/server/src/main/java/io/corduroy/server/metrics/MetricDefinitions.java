@@ -110,7 +110,7 @@ final class MetricDefinitions {
             counter(
                     "forces",
                     "Flushes that included an fsync.",
-                    partition -> partition.flushes().forces()),
+                    partition -> partition.flushes().fsyncs()),
             counter(
                     "written.bytes",
                     "Bytes written to the log.",

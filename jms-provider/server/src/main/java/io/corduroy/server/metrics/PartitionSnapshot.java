@@ -36,7 +36,7 @@ public record PartitionSnapshot(
         int destinationCount,
         int clients,
         long messages,
-        Rates rates,
+        MessageRates rates,
         long recoveryMs,
         FlushMeter flushes,
         List<DestinationSnapshot> destinations,

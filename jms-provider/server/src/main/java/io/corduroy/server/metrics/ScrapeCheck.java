@@ -26,7 +26,7 @@ public interface ScrapeCheck {
 
     /** Requires a login if the node has authentication. */
     static ScrapeCheck of(Authenticator authenticator, MetricsReaders readers) {
-        if (!authenticator.vouches()) {
+        if (!authenticator.verifiesUsers()) {
             return OPEN;
         }
         return (authorization, peer) -> {

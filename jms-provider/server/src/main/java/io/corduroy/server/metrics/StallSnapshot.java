@@ -7,4 +7,4 @@ package io.corduroy.server.metrics;
  * @param totalMs so far
  * @param longestMs in the last one to two minutes; 0 for none
  */
-public record StallSnapshot(Stage stage, long count, long totalMs, long longestMs) {}
+public record StallSnapshot(StallStage stage, long count, long totalMs, long longestMs) {}

@@ -23,15 +23,15 @@ public final class Stalls {
     private static final long PERIOD_NS = TimeUnit.MINUTES.toNanos(1);
     private static final long UNKNOWN = -1;
 
-    private final Map<Stage, Tally> tallies = new EnumMap<>(Stage.class); // guarded by this
+    private final Map<StallStage, Tally> tallies = new EnumMap<>(StallStage.class); // guarded by this
     private volatile LongSupplier pausedMs = () -> UNKNOWN;
-    private volatile Stage diskStage = Stage.FSYNC;
+    private volatile StallStage diskStage = StallStage.FSYNC;
     private int diskTasks; // guarded by this
     private volatile long recentMark = UNKNOWN;
     private volatile long markedNs;
 
     public Stalls() {
-        for (Stage stage : Stage.values()) {
+        for (StallStage stage : StallStage.values()) {
             tallies.put(stage, new Tally());
         }
     }
@@ -71,14 +71,14 @@ public final class Stalls {
     }
 
     /** Counts a stage that has ended, if it was slow. */
-    public void record(Stage stage, long startNs, long endNs, long mark) {
+    public void record(StallStage stage, long startNs, long endNs, long mark) {
         if (endNs - startNs > THRESHOLD_NS) {
             long pausedNs = mark == UNKNOWN ? 0 : TimeUnit.MILLISECONDS.toNanos(mark() - mark);
-            add(2 * pausedNs >= endNs - startNs ? Stage.COLLECTION : stage, startNs, endNs);
+            add(2 * pausedNs >= endNs - startNs ? StallStage.COLLECTION : stage, startNs, endNs);
         }
     }
 
-    private void add(Stage stage, long startNs, long endNs) {
+    private void add(StallStage stage, long startNs, long endNs) {
         synchronized (this) {
             tallies.computeIfAbsent(stage, first -> new Tally()).add(startNs, endNs);
         }
@@ -86,14 +86,14 @@ public final class Stalls {
     }
 
     /** The stage that a slow fsync belongs to now. */
-    public Stage diskStage() {
+    public StallStage diskStage() {
         return diskStage;
     }
 
-    /** A background thread begins work on the disk, or ends it with {@link Stage#FSYNC}. The latest work names the stage. */
-    public synchronized void setDiskStage(Stage stage) {
-        diskTasks = Math.max(0, diskTasks + (stage == Stage.FSYNC ? -1 : 1));
-        if (stage != Stage.FSYNC || diskTasks == 0) {
+    /** A background thread begins work on the disk, or ends it with {@link StallStage#FSYNC}. The latest work names the stage. */
+    public synchronized void setDiskStage(StallStage stage) {
+        diskTasks = Math.max(0, diskTasks + (stage == StallStage.FSYNC ? -1 : 1));
+        if (stage != StallStage.FSYNC || diskTasks == 0) {
             diskStage = stage;
         }
     }
@@ -137,7 +137,7 @@ public final class Stalls {
             }
         }
 
-        StallSnapshot snapshot(Stage stage, long nowNs) {
+        StallSnapshot snapshot(StallStage stage, long nowNs) {
             age(nowNs);
             return new StallSnapshot(
                     stage,

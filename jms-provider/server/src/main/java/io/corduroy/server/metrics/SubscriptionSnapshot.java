@@ -9,8 +9,8 @@ public record SubscriptionSnapshot(
         String topic, String name, String clientId, boolean durable, long messages, DispatchSnapshot dispatch) {
 
     /** Adds the same subscription on another stream partition. */
-    public SubscriptionSnapshot plusShare(SubscriptionSnapshot other) {
+    public SubscriptionSnapshot plusQueuePartition(SubscriptionSnapshot other) {
         return new SubscriptionSnapshot(
-                topic, name, clientId, durable, messages + other.messages, dispatch.plusShare(other.dispatch));
+                topic, name, clientId, durable, messages + other.messages, dispatch.plusQueuePartition(other.dispatch));
     }
 }

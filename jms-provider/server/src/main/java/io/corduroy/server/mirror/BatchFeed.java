@@ -9,7 +9,7 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 
 /** Appends the batches between the end of a log and a cut. On a new link it first compares the log's last batch. */
-final class BatchFeed implements Feed {
+final class BatchFeed implements LogFeed {
 
     private final MirrorLog log;
     private final long endPosition;

@@ -13,7 +13,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Receives the files of a pinned log, beside the log that they will replace. */
-final class CopyFeed implements Feed {
+final class CopyFeed implements LogFeed {
 
     private final long cut;
     private final int partition;

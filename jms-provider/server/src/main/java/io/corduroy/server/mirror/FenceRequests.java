@@ -26,22 +26,22 @@ public final class FenceRequests implements AutoCloseable {
         void run(FenceRequests node) throws IOException, InterruptedException;
     }
 
-    FenceRequests(Source site, String address, Loop loop) throws IOException {
+    FenceRequests(MirrorSource site, String address, Loop loop) throws IOException {
         this.address = address;
         link = new SourceLink(site, address, loop, events::add);
     }
 
     /** Fences a site as a completed switch does. */
-    public static void fence(Source site) throws IOException, InterruptedException {
+    public static void fence(MirrorSource site) throws IOException, InterruptedException {
         onAnyNode(site, FenceRequests::raise);
     }
 
     /** Lifts a fence. Fails with {@link ErrorCode#IN_USE} if it is final and this is not forced. */
-    public static void unfence(Source site, boolean force) throws IOException, InterruptedException {
+    public static void unfence(MirrorSource site, boolean force) throws IOException, InterruptedException {
         onAnyNode(site, node -> node.call(new MirrorRequest.Unfence(force)));
     }
 
-    private static void onAnyNode(Source site, Work work) throws IOException, InterruptedException {
+    private static void onAnyNode(MirrorSource site, Work work) throws IOException, InterruptedException {
         try (Loops loops = Loops.start("corduroy-fence", 1)) {
             for (Iterator<String> addresses = site.addresses().iterator(); ; ) {
                 try (FenceRequests node = new FenceRequests(site, addresses.next(), loops.next())) {

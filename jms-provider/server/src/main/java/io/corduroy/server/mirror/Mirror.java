@@ -49,8 +49,8 @@ public final class Mirror {
         void disconnect(String reason);
     }
 
-    /** A request that awaits its response; the piece is null unless it is part of a transfer. */
-    private record Call(MirrorRequest request, long sentMs, Transfer.@Nullable Piece piece) {}
+    /** A request that awaits its response; the part is null unless it is part of a transfer. */
+    private record Call(MirrorRequest request, long sentMs, CutTransfer.@Nullable Part part) {}
 
     private final MirrorStore store;
     private final Outbox source;
@@ -58,7 +58,7 @@ public final class Mirror {
     private final long copyBytesPerSecond;
     private final Switchover switchover;
     private final Map<Long, Call> calls = new HashMap<>();
-    private @Nullable Transfer transfer;
+    private @Nullable CutTransfer transfer;
     private boolean connected;
     private long lastRequestId;
     private long lastHeardMs;
@@ -114,8 +114,8 @@ public final class Mirror {
         }
         refusals = 0;
         try {
-            if (call.piece() != null) {
-                Objects.requireNonNull(transfer).onResponse(call.piece(), response, nowMs);
+            if (call.part() != null) {
+                Objects.requireNonNull(transfer).onResponse(call.part(), response, nowMs);
             } else if (call.request() instanceof MirrorRequest.TakeCut) {
                 begin(Cut.decode(response), call.sentMs());
             } else {
@@ -138,7 +138,7 @@ public final class Mirror {
             return;
         }
         boolean givesUp =
-                call.piece() != null && Objects.requireNonNull(transfer).onRefused(call.piece());
+                call.part() != null && Objects.requireNonNull(transfer).onRefused(call.part());
         notBeforeMs = nowMs + Math.min(LONGEST_PAUSE_MS, FIRST_PAUSE_MS << Math.min(refusals, Byte.SIZE));
         interrupt(why, !givesUp, nowMs);
         if (++refusals % REFUSALS_PER_NODE == 0) {
@@ -186,10 +186,10 @@ public final class Mirror {
             return;
         }
         if (transfer != null) {
-            for (Optional<Transfer.Piece> piece = transfer.next(nowMs);
-                    piece.isPresent();
-                    piece = transfer.next(nowMs)) {
-                send(piece.get().request, piece.get(), nowMs);
+            for (Optional<CutTransfer.Part> part = transfer.next(nowMs);
+                    part.isPresent();
+                    part = transfer.next(nowMs)) {
+                send(part.get().request, part.get(), nowMs);
             }
         } else if (calls.isEmpty()) {
             Optional<MirrorRequest> step = switchover.takeRequest();
@@ -216,9 +216,9 @@ public final class Mirror {
         return step instanceof MirrorRequest.DecideSwitch ? "making the fence final" : "lifting the fence";
     }
 
-    private void send(MirrorRequest request, Transfer.@Nullable Piece piece, long nowMs) {
+    private void send(MirrorRequest request, CutTransfer.@Nullable Part part, long nowMs) {
         lastHeardMs = calls.isEmpty() ? nowMs : lastHeardMs;
-        calls.put(++lastRequestId, new Call(request, nowMs, piece));
+        calls.put(++lastRequestId, new Call(request, nowMs, part));
         source.send(lastRequestId, request);
     }
 
@@ -233,7 +233,7 @@ public final class Mirror {
             // The source must not wait for a long copy or a full disk. If this is lost, the next cut repeats it.
             source.send(++lastRequestId, new MirrorRequest.Unfence(false));
         }
-        transfer = new Transfer(store, cut, askedMs, copyBytesPerSecond);
+        transfer = new CutTransfer(store, cut, askedMs, copyBytesPerSecond);
         if (cut.hasPinnedLogs()) {
             copies++;
             LOG.info(
@@ -245,7 +245,7 @@ public final class Mirror {
         }
     }
 
-    private void finish(Transfer done, long nowMs) throws IOException, TransferException {
+    private void finish(CutTransfer done, long nowMs) throws IOException, TransferException {
         store.store(done.cut, askedWallClockMs, nowMs);
         transfer = null;
         release(done.cut);
@@ -273,7 +273,7 @@ public final class Mirror {
         problem = why;
         calls.clear();
         nextCutMs = nowMs;
-        Transfer interrupted = transfer;
+        CutTransfer interrupted = transfer;
         if (interrupted != null && mayResume && interrupted.isResumable()) {
             interrupted.rewind();
         } else if (interrupted != null) {

@@ -1,9 +1,9 @@
 package io.corduroy.server.mirror;
 
 import io.corduroy.broker.PartitionEngine;
-import io.corduroy.broker.Replication;
+import io.corduroy.broker.ReplicationStatus;
 import io.corduroy.broker.access.AccessPolicy;
-import io.corduroy.broker.state.offline.LogAtRest;
+import io.corduroy.broker.state.offline.OfflineLog;
 import io.corduroy.log.BatchAssembler;
 import io.corduroy.log.FlushTask;
 import io.corduroy.log.MaintenanceTask;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * One log of a mirror. It is a follower whose commit position is the stored cut, so it writes checkpoints and deletes
  * segments like any replica. All methods block on the disk.
  */
-final class MirrorLog implements Replication {
+final class MirrorLog implements ReplicationStatus {
 
     private static final int MAX_UNWRITTEN_BYTES = 4 << 20;
 
@@ -85,7 +85,7 @@ final class MirrorLog implements Replication {
     }
 
     void fsync() throws IOException {
-        for (FlushTask task = log.takeForcedFlush(); task != null; task = log.takeForcedFlush()) {
+        for (FlushTask task = log.takeFsyncFlush(); task != null; task = log.takeFsyncFlush()) {
             log.onFlushed(task.run());
         }
     }
@@ -101,7 +101,7 @@ final class MirrorLog implements Replication {
     }
 
     /** The partition's state at the stored cut. */
-    LogAtRest atCut(long nowMs) throws IOException {
+    OfflineLog atCut(long nowMs) throws IOException {
         if (log.appliedPosition() < commitPosition) {
             apply(nowMs);
         }
@@ -109,7 +109,7 @@ final class MirrorLog implements Replication {
             throw new IOException(
                     "partition " + partition + " cannot be applied up to the recovery point; free some disk space");
         }
-        return new LogAtRest(engine.state(), log, Optional.empty());
+        return new OfflineLog(engine.state(), log, Optional.empty());
     }
 
     /** Whether the files end at the stored cut, with nothing written after it. */

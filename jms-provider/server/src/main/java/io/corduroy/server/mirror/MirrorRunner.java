@@ -39,7 +39,7 @@ public final class MirrorRunner implements Mirror.Outbox {
         SWITCHED
     }
 
-    private final Source source;
+    private final MirrorSource source;
     private final Loop loop;
     private final MirrorStore store;
     private final MirrorControl control;
@@ -64,7 +64,7 @@ public final class MirrorRunner implements Mirror.Outbox {
 
     /** Opens the store's logs. */
     public MirrorRunner(
-            Source source,
+            MirrorSource source,
             Loop loop,
             MirrorStore store,
             MirrorControl control,

@@ -2,10 +2,10 @@ package io.corduroy.server.mirror;
 
 import io.corduroy.broker.access.AccessPolicy;
 import io.corduroy.broker.record.ClusterLevel;
-import io.corduroy.broker.state.offline.LogAtRest;
+import io.corduroy.broker.state.offline.OfflineLog;
 import io.corduroy.broker.state.offline.PromotedCut;
 import io.corduroy.broker.storage.IncompleteBranches;
-import io.corduroy.broker.storage.Promotion;
+import io.corduroy.broker.storage.PromotionKind;
 import io.corduroy.broker.storage.RestoredLog;
 import io.corduroy.log.OpenedLog;
 import io.corduroy.log.PartitionLog;
@@ -53,7 +53,7 @@ public final class MirrorStore implements AutoCloseable {
      */
     public static MirrorStore open(Storage directory, IntFunction<LogSettings> settings, LongSupplier newId)
             throws IOException {
-        directory.forceDirectory(); // a killed process may have left a cut that is visible but not durable
+        directory.fsyncDirectory(); // a killed process may have left a cut that is visible but not durable
         StoredCut stored = StoredCut.read(directory).orElse(null);
         if (stored == null) {
             stored = StoredCut.none(newId.getAsLong());
@@ -165,7 +165,7 @@ public final class MirrorStore implements AutoCloseable {
         }
         for (LogEnd end : cut.logs()) {
             if (end.pinned()) {
-                logDirectory(end.partition()).forceDirectory();
+                logDirectory(end.partition()).fsyncDirectory();
             }
         }
         StoredCut next = new StoredCut(stored.mirror(), askedMs, cut);
@@ -228,9 +228,9 @@ public final class MirrorStore implements AutoCloseable {
      * Makes the logs those of a standalone server at the stored cut, which must exist. Until the caller has marked the
      * directory as a server's, a crash undoes this.
      */
-    public void promote(Promotion kind, long nowMs) throws IOException {
+    public void promote(PromotionKind kind, long nowMs) throws IOException {
         Optional<IncompleteBranches> branches =
-                kind == Promotion.SWITCH ? Optional.empty() : Optional.of(recordLosses(nowMs));
+                kind == PromotionKind.SWITCH ? Optional.empty() : Optional.of(recordLosses(nowMs));
         boolean endAtCut = !logs.isEmpty() && logs.stream().allMatch(MirrorLog::endsAtCut);
         close();
         LogSettings fitted = settings.apply(stored.cut().created());
@@ -253,7 +253,7 @@ public final class MirrorStore implements AutoCloseable {
             follow(nowMs);
         }
         IncompleteBranches branches = new IncompleteBranches();
-        List<LogAtRest> site = new ArrayList<>();
+        List<OfflineLog> site = new ArrayList<>();
         for (MirrorLog log : logs) {
             site.add(log.atCut(nowMs));
         }

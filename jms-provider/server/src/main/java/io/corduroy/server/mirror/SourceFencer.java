@@ -23,7 +23,7 @@ public final class SourceFencer implements AutoCloseable {
     /** For an address that leads elsewhere, whose server logs each login. */
     private static final long RETRY_ELSEWHERE_MS = 5_000;
 
-    private final Source source;
+    private final MirrorSource source;
     private final Path file;
     private final Supplier<MetadataImage> own;
     private final Loops loops = Loops.start("corduroy-fence", 1);
@@ -34,7 +34,7 @@ public final class SourceFencer implements AutoCloseable {
      *
      * @param own the promoted server's image
      */
-    public SourceFencer(Source source, Path file, Supplier<MetadataImage> own) {
+    public SourceFencer(MirrorSource source, Path file, Supplier<MetadataImage> own) {
         this.source = source;
         this.file = file;
         this.own = own;

@@ -47,7 +47,7 @@ public final class SourceLink {
     private final Link<Frame> link;
 
     /** Starts to connect. */
-    public SourceLink(Source source, String address, Loop loop, Consumer<Event> events) throws IOException {
+    public SourceLink(MirrorSource source, String address, Loop loop, Consumer<Event> events) throws IOException {
         ClientFrame.Hello hello = new ClientFrame.Hello(
                 ProtocolVersion.OLDEST,
                 ProtocolVersion.NEWEST,

@@ -1,6 +1,6 @@
 package io.corduroy.server.mirror;
 
-import io.corduroy.server.config.Secrets;
+import io.corduroy.server.config.SecretSettings;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.StringReader;
@@ -30,7 +30,7 @@ public record StoredSource(String url, String user, String password, String pass
     public static final String TO_FENCE = "source-to-fence";
 
     public String currentPassword() {
-        return passwordFile.isEmpty() ? password : Secrets.read(passwordFile, "CORDUROY_PASSWORD_FILE");
+        return passwordFile.isEmpty() ? password : SecretSettings.read(passwordFile, "CORDUROY_PASSWORD_FILE");
     }
 
     /** Reads a file, if it exists. */

@@ -7,14 +7,14 @@ import io.corduroy.log.LogConfig;
 import io.corduroy.log.storage.Storage;
 import io.corduroy.metadata.PartitionCounts;
 import io.corduroy.protocol.routing.TopicPattern;
-import io.corduroy.server.cluster.ReplicasAtRest;
+import io.corduroy.server.cluster.OfflineReplicas;
 import io.corduroy.server.config.ConfigException;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.directory.FormerCluster;
-import io.corduroy.server.directory.NodeIdentity.Kind;
 import io.corduroy.server.directory.NodeIdentity;
+import io.corduroy.server.directory.NodeIdentity.Kind;
 import io.corduroy.server.directory.NodeLogs;
-import io.corduroy.server.heap.HeapShares;
+import io.corduroy.server.heap.PartitionHeap;
 import io.corduroy.server.lifecycle.FenceMarker;
 import io.corduroy.server.mirror.StoredSource;
 import java.io.IOException;
@@ -39,7 +39,7 @@ public final class DirectorySplit {
     public static DirectorySplit plan(
             NodeConfig config, Storage source, int partitions, List<TopicPattern> gather, long nowMs)
             throws IOException {
-        NodeConfig fitted = HeapShares.fit(config, partitions);
+        NodeConfig fitted = PartitionHeap.fit(config, partitions);
         return new DirectorySplit(
                 source,
                 NodeLogs.durableLog(fitted),
@@ -58,7 +58,7 @@ public final class DirectorySplit {
             throw new ConfigException(
                     source.location() + " has " + identity.counts().created()
                             + " log partitions, and only one can be split; \"corduroy cluster grow\" adds more");
-        } else if (identity.kind() != Kind.STANDALONE || ReplicasAtRest.isReplica(NodeLogs.durable(source, 1))) {
+        } else if (identity.kind() != Kind.STANDALONE || OfflineReplicas.isReplica(NodeLogs.durable(source, 1))) {
             throw new ConfigException(source.location() + " belongs to a cluster node: split a backup, or stop all"
                     + " nodes and run \"corduroy cluster recover --alone\" first");
         } else if (source.list().contains(FenceMarker.FILE)) {
@@ -113,6 +113,6 @@ public final class DirectorySplit {
         for (String name : directory.list()) {
             directory.delete(name);
         }
-        directory.forceDirectory();
+        directory.fsyncDirectory();
     }
 }

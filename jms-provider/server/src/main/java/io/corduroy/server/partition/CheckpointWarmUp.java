@@ -1,7 +1,7 @@
 package io.corduroy.server.partition;
 
 import io.corduroy.broker.state.PartitionState;
-import io.corduroy.broker.state.message.Liveness;
+import io.corduroy.broker.state.message.LiveRecordCounter;
 
 /** Loads and links the code of a checkpoint, which the first one would otherwise do on its partition's loop, under load. */
 public final class CheckpointWarmUp {
@@ -9,7 +9,7 @@ public final class CheckpointWarmUp {
 
     /** Encodes an empty state on the calling thread, and writes no file. */
     public static void run() {
-        Liveness uncounted = new Liveness() {
+        LiveRecordCounter uncounted = new LiveRecordCounter() {
             @Override
             public void addLive(long batchPosition) {}
 

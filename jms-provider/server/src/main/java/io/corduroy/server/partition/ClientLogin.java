@@ -10,7 +10,7 @@ import java.util.Set;
  * @param instance the JMS connection
  * @param clientId JMS client identifier, empty if none
  * @param user the claimed user name, empty for anonymous
- * @param vouchedUser the user name if verified, otherwise empty
+ * @param verifiedUser the user name if verified, otherwise empty
  * @param userIdRequired whether JMSXUserID must be exactly the verified user, and so absent for an anonymous client
  * @param resumable whether it may resume after losing the link
  * @param product its name and version, for logs
@@ -22,7 +22,7 @@ public record ClientLogin(
         ClientInstanceId instance,
         String clientId,
         String user,
-        String vouchedUser,
+        String verifiedUser,
         boolean userIdRequired,
         boolean resumable,
         String product,
@@ -31,6 +31,6 @@ public record ClientLogin(
         Set<String> groups) {
     /** The verified user name and groups. */
     public Identity identity() {
-        return new Identity(vouchedUser, groups);
+        return new Identity(verifiedUser, groups);
     }
 }

@@ -3,12 +3,12 @@ package io.corduroy.server.partition;
 import io.corduroy.broker.PartitionEngine;
 import io.corduroy.broker.delivery.SubscriptionDelivery;
 import io.corduroy.broker.state.destination.Destination;
+import io.corduroy.broker.state.destination.DestinationCounters;
 import io.corduroy.broker.state.destination.Subscription;
-import io.corduroy.broker.state.destination.Traffic;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.server.metrics.DestinationSnapshot;
 import io.corduroy.server.metrics.DispatchSnapshot;
-import io.corduroy.server.metrics.Rates;
+import io.corduroy.server.metrics.MessageRates;
 import io.corduroy.server.metrics.SubscriptionSnapshot;
 import io.corduroy.server.metrics.TrafficCounts;
 import java.util.ArrayList;
@@ -54,13 +54,15 @@ final class DestinationRanking {
     private @Nullable Iterator<Ranked> unranked;
     private @Nullable DestinationSnapshot others;
     private long messages;
-    private Rates rates = Rates.NONE;
+    private MessageRates rates = MessageRates.NONE;
 
     /** One destination's queue or stream partitions in this log partition, which form one metric series. */
-    private record Ranked(List<Destination> shares, DestinationSnapshot snapshot) {
+    private record Ranked(List<Destination> queuePartitions, DestinationSnapshot snapshot) {
         Ranked plus(Ranked other) {
             return new Ranked(
-                    Stream.concat(shares.stream(), other.shares.stream()).toList(), snapshot.plusShare(other.snapshot));
+                    Stream.concat(queuePartitions.stream(), other.queuePartitions.stream())
+                            .toList(),
+                    snapshot.plusQueuePartition(other.snapshot));
         }
     }
 
@@ -116,7 +118,8 @@ final class DestinationRanking {
     private void read(Destination destination) {
         if (exists(destination)) {
             DestinationSnapshot snapshot = snapshot(destination, counters.ratesOf(destination));
-            byName.merge(destination.name().withShare(0), new Ranked(List.of(destination), snapshot), Ranked::plus);
+            byName.merge(
+                    destination.name().withQueuePartition(0), new Ranked(List.of(destination), snapshot), Ranked::plus);
             messages += snapshot.messages();
             rates = rates.plus(snapshot.rates());
         }
@@ -128,7 +131,7 @@ final class DestinationRanking {
             others = DestinationSnapshot.others(
                     others == null ? List.of(other.snapshot) : List.of(others, other.snapshot));
         }
-        (ranked.shares.size() == 1 ? subscriptionsOf(ranked) : merged(subscriptionsOf(ranked)))
+        (ranked.queuePartitions.size() == 1 ? subscriptionsOf(ranked) : merged(subscriptionsOf(ranked)))
                 .forEach(subscriptions::add);
     }
 
@@ -137,7 +140,7 @@ final class DestinationRanking {
         return engine.state().destinations().get(destination.id()) == destination;
     }
 
-    private static DestinationSnapshot snapshot(Destination destination, Rates rates) {
+    private static DestinationSnapshot snapshot(Destination destination, MessageRates rates) {
         long depth = 0;
         DispatchSnapshot dispatch = new DispatchSnapshot(
                 0,
@@ -149,7 +152,7 @@ final class DestinationRanking {
             depth += subscription.depth();
             dispatch = dispatch.plus(dispatchOf(subscription));
         }
-        Traffic traffic = destination.traffic();
+        DestinationCounters traffic = destination.traffic();
         return new DestinationSnapshot(
                 destination.isQueue() ? "queue" : "topic",
                 destination.name().name(),
@@ -184,9 +187,9 @@ final class DestinationRanking {
     }
 
     private Stream<SubscriptionSnapshot> subscriptionsOf(Ranked ranked) {
-        return ranked.shares.stream()
-                .filter(share -> !share.isQueue() && exists(share))
-                .flatMap(share -> share.subscriptions().stream())
+        return ranked.queuePartitions.stream()
+                .filter(queuePartition -> !queuePartition.isQueue() && exists(queuePartition))
+                .flatMap(queuePartition -> queuePartition.subscriptions().stream())
                 .filter(each -> !each.spec().name().isEmpty())
                 .map(each -> new SubscriptionSnapshot(
                         each.destination().name().name(),
@@ -197,12 +200,12 @@ final class DestinationRanking {
                         dispatchOf(each)));
     }
 
-    private static Stream<SubscriptionSnapshot> merged(Stream<SubscriptionSnapshot> ofShares) {
-        return ofShares
+    private static Stream<SubscriptionSnapshot> merged(Stream<SubscriptionSnapshot> ofQueuePartitions) {
+        return ofQueuePartitions
                 .collect(Collectors.toMap(
                         each -> List.of(each.name(), each.clientId(), each.durable()),
                         each -> each,
-                        SubscriptionSnapshot::plusShare,
+                        SubscriptionSnapshot::plusQueuePartition,
                         LinkedHashMap::new))
                 .values()
                 .stream();
@@ -220,7 +223,7 @@ final class DestinationRanking {
         return messages;
     }
 
-    Rates rates() {
+    MessageRates rates() {
         return rates;
     }
 
@@ -228,10 +231,12 @@ final class DestinationRanking {
     List<DestinationSnapshot> deepest(long nowMs) {
         List<Ranked> own = destinations.sorted();
         counters.countOthers(
-                own.stream().flatMap(ranked -> ranked.shares.stream()).toList());
+                own.stream().flatMap(ranked -> ranked.queuePartitions.stream()).toList());
         List<DestinationSnapshot> shown = new ArrayList<>(own.size() + 1);
         own.forEach(ranked -> shown.add(withAge(ranked, nowMs)
-                .withCounts(ranked.shares.stream().map(counters::of).reduce(TrafficCounts.NONE, TrafficCounts::plus))));
+                .withCounts(ranked.queuePartitions.stream()
+                        .map(counters::of)
+                        .reduce(TrafficCounts.NONE, TrafficCounts::plus))));
         if (others != null) {
             shown.add(others.withCounts(counters.others()));
         }
@@ -239,9 +244,9 @@ final class DestinationRanking {
     }
 
     private DestinationSnapshot withAge(Ranked ranked, long nowMs) {
-        OptionalLong cameMs = ranked.shares.stream()
+        OptionalLong cameMs = ranked.queuePartitions.stream()
                 .filter(this::exists)
-                .flatMapToLong(share -> engine.oldestMessageMs(share).stream())
+                .flatMapToLong(queuePartition -> engine.oldestMessageMs(queuePartition).stream())
                 .min();
         long ageMs = cameMs.isPresent() ? Math.max(0, nowMs - cameMs.getAsLong()) : 0;
         return ranked.snapshot.withOldestMessageAgeMs(ageMs);

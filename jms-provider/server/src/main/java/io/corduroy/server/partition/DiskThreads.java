@@ -1,7 +1,7 @@
 package io.corduroy.server.partition;
 
 import io.corduroy.server.heap.Heap;
-import io.corduroy.server.heap.Share;
+import io.corduroy.server.heap.HeapLimit;
 import java.util.stream.IntStream;
 
 /**
@@ -38,11 +38,11 @@ public record DiskThreads(DiskTasks flush, DiskTasks read, DiskTasks background,
                 new StripedDiskTasks(IntStream.range(0, FLUSHERS)
                         .<DiskTasks>mapToObj(i -> DiskQueue.start(node + "-flush-" + i))
                         .toList()),
-                DiskQueue.start(node + "-read", Math.min(MAX_READERS, heap.count(Share.DISK_READERS, MIN_READERS))),
+                DiskQueue.start(node + "-read", Math.min(MAX_READERS, heap.count(HeapLimit.DISK_READERS, MIN_READERS))),
                 new BackgroundTasks(IntStream.range(0, backgroundCount)
                         .<DiskTasks>mapToObj(i -> DiskQueue.start(node + "-background" + (i == 0 ? "" : "-" + i)))
                         .toList()),
-                new ReadMemory(heap.bytes(Share.LOG_READS)));
+                new ReadMemory(heap.bytes(HeapLimit.LOG_READS)));
     }
 
     /** Like {@link #whenDone(int, Runnable)}, for the node's own tasks. */

@@ -7,7 +7,7 @@ import io.corduroy.log.FlushTask;
 import io.corduroy.log.MaintenanceTask;
 import io.corduroy.log.ReadTask;
 import io.corduroy.server.metrics.FlushMeter;
-import io.corduroy.server.metrics.Stage;
+import io.corduroy.server.metrics.StallStage;
 import io.corduroy.server.partition.EngineTurns.Step;
 import io.corduroy.transport.loop.Loop;
 import java.io.IOException;
@@ -48,16 +48,16 @@ final class EngineDisk {
     private Step outcome(LogName name, FlushTask task) {
         long startNs = loop.nowNs();
         long mark = turns.stalls.mark(startNs);
-        Stage before = turns.stalls.diskStage();
+        StallStage before = turns.stalls.diskStage();
         try {
             FlushTask.Result result = task.run();
             long endNs = loop.nowNs();
             if (name == LogName.DURABLE) {
                 durableFlushes.record(task, endNs - startNs);
             }
-            turns.stalls.record(before == Stage.FSYNC ? turns.stalls.diskStage() : before, startNs, endNs, mark);
+            turns.stalls.record(before == StallStage.FSYNC ? turns.stalls.diskStage() : before, startNs, endNs, mark);
             return running -> {
-                turns.stalls.record(Stage.EVENT_LOOP, endNs, loop.nowNs(), mark);
+                turns.stalls.record(StallStage.EVENT_LOOP, endNs, loop.nowNs(), mark);
                 running.onFlushed(name, result, turns.clock.wallClockMs());
                 if (name == LogName.DURABLE) {
                     turns.onFsynced(running, result.endPosition());
@@ -106,7 +106,7 @@ final class EngineDisk {
     // Background tasks
 
     void maintain(LogName name, MaintenanceTask task) {
-        inBackground(Stage.SEGMENT_PREPARATION, () -> {
+        inBackground(StallStage.SEGMENT_PREPARATION, () -> {
             MaintenanceTask.Result result = task.run(() -> DiskThreads.isWanted(background));
             mirrors.onMaintained(result.diskFull(), turns.clock.monotonicMs());
             return running -> running.onMaintained(name, result);
@@ -114,7 +114,7 @@ final class EngineDisk {
     }
 
     void checkpoint(CheckpointTask task) {
-        inBackground(Stage.CHECKPOINT, () -> {
+        inBackground(StallStage.CHECKPOINT, () -> {
             CheckpointTask.Result result = task.run();
             return running -> {
                 running.onCheckpointed(result);
@@ -123,7 +123,7 @@ final class EngineDisk {
         });
     }
 
-    private void inBackground(Stage stage, Supplier<Step> task) {
+    private void inBackground(StallStage stage, Supplier<Step> task) {
         PartitionEngine asking = turns.engine;
         background.submit(() -> {
             Step outcome;
@@ -135,7 +135,7 @@ final class EngineDisk {
                     throw e;
                 };
             }
-            turns.stalls.setDiskStage(Stage.FSYNC);
+            turns.stalls.setDiskStage(StallStage.FSYNC);
             turns.queueFor(asking, outcome);
         });
     }

@@ -4,7 +4,7 @@ import io.corduroy.broker.PartitionEngine;
 import io.corduroy.broker.admin.RuleStanding;
 import io.corduroy.log.PartitionLog;
 import io.corduroy.server.access.NodeAccess;
-import io.corduroy.server.metrics.Stage;
+import io.corduroy.server.metrics.StallStage;
 import io.corduroy.server.metrics.Stalls;
 import io.corduroy.transport.loop.Cancellable;
 import io.corduroy.transport.loop.Loop;
@@ -156,7 +156,7 @@ final class EngineTurns {
                 atNextTurnEnd.remove().run(running);
             }
             long nowNs = loop.nowNs();
-            stalls.record(Stage.EVENT_LOOP, startNs, nowNs, mark);
+            stalls.record(StallStage.EVENT_LOOP, startNs, nowNs, mark);
             if (log != null) {
                 quorumWait.onApplied(running.isLeading(), log.appliedPosition(), nowNs);
             }

@@ -17,7 +17,7 @@ final class FailedPartition {
             port.send(rejected(send.partition(), send.producer(), send.sequence()));
         } else if (command instanceof ClientFrame.SendRun run) {
             run.sends().forEach(send -> reject(send, port));
-        } else if (command instanceof ClientFrame.SendPiece chunk) {
+        } else if (command instanceof ClientFrame.SendChunk chunk) {
             port.send(rejected(chunk.partition(), chunk.producer(), chunk.sequence()));
         } else if (needsResponse(command)) {
             port.send(

@@ -200,7 +200,7 @@ final class LocalPinnedLogs implements LogHolder {
 
     @Override
     public CompletableFuture<ByteBuffer> read(long backup, int partition, int file, long offset, int lengthBytes) {
-        return read(backup, partition, copy -> copy.read(file, offset, Math.min(lengthBytes, PIECE_BYTES)));
+        return read(backup, partition, copy -> copy.read(file, offset, Math.min(lengthBytes, PART_BYTES)));
     }
 
     private <T> CompletableFuture<T> read(long cut, int number, Step<LogCopy, T> reading) {
@@ -223,7 +223,7 @@ final class LocalPinnedLogs implements LogHolder {
 
     @Override
     public CompletableFuture<ByteBuffer> fetch(int partition, long position, int lengthBytes) {
-        return ask(partition, mirrored -> mirrored.fetch(position, Math.min(lengthBytes, PIECE_BYTES)));
+        return ask(partition, mirrored -> mirrored.fetch(position, Math.min(lengthBytes, PART_BYTES)));
     }
 
     @Override

@@ -15,7 +15,7 @@ import java.util.concurrent.CompletableFuture;
  */
 public interface LogHolder {
     /** The maximum size of one read. */
-    int PIECE_BYTES = 256 << 10;
+    int PART_BYTES = 256 << 10;
 
     /**
      * Pins the partitions' logs at their current ends and holds back their output.
@@ -53,7 +53,7 @@ public interface LogHolder {
         return servesNoMirror();
     }
 
-    /** Reads committed bytes of a log, at most {@link #PIECE_BYTES}. */
+    /** Reads committed bytes of a log, at most {@link #PART_BYTES}. */
     default CompletableFuture<ByteBuffer> fetch(int partition, long position, int lengthBytes) {
         return servesNoMirror();
     }

@@ -25,7 +25,7 @@ import java.util.stream.IntStream;
  */
 public final class MirrorGateway {
 
-    private final Neighbours neighbours;
+    private final PartitionRouter router;
     private final LongSupplier ids;
 
     /** A step of a switch that the fence does not allow, and never will. */
@@ -42,14 +42,14 @@ public final class MirrorGateway {
      *
      * @param ids random numbers
      */
-    public MirrorGateway(Neighbours neighbours, LongSupplier ids) {
-        this.neighbours = neighbours;
+    public MirrorGateway(PartitionRouter router, LongSupplier ids) {
+        this.router = router;
         this.ids = ids;
     }
 
     /** The node's fence. */
     public NodeFence fence() {
-        return neighbours.fence();
+        return router.fence();
     }
 
     /** Completes with the response. The caller has checked the mirror's rights. */
@@ -73,7 +73,7 @@ public final class MirrorGateway {
 
     private CompletableFuture<?> change(MirrorRequest request) {
         if (request instanceof MirrorRequest.Release release) {
-            neighbours.leaders().keySet().forEach(leader -> leader.release(release.cut()));
+            router.leaders().keySet().forEach(leader -> leader.release(release.cut()));
             return CompletableFuture.completedFuture(release);
         } else if (request instanceof MirrorRequest.BeginSwitch begin) {
             return changeFirst(Fence.UNDECIDED, begin.attempt())
@@ -85,7 +85,7 @@ public final class MirrorGateway {
     }
 
     private LogHolder leaderOf(int partition) {
-        return neighbours.leaderOf(partition);
+        return router.leaderOf(partition);
     }
 
     // Cuts
@@ -93,7 +93,7 @@ public final class MirrorGateway {
     /** Like a backup's {@link ConsistentCut}, but it pins only what the mirror lacks, and the mirror does the retrying. */
     private CompletableFuture<Cut> takeCut(MirrorRequest.TakeCut request) {
         long id = ids.getAsLong();
-        Map<LogHolder, List<Integer>> leaders = neighbours.leaders();
+        Map<LogHolder, List<Integer>> leaders = router.leaders();
         List<CompletableFuture<Cut>> parts = new ArrayList<>();
         leaders.forEach((leader, partitions) -> parts.add(leader.holdForMirror(id, partitions, request)));
         return all(parts)
@@ -116,7 +116,7 @@ public final class MirrorGateway {
         // The leader of partition 1 knows of an added partition before any client does; this node may not.
         PartitionCounts counts = parts.stream()
                 .map(part -> new PartitionCounts(part.hashModulus(), part.active(), part.created()))
-                .reduce(neighbours.counts(), PartitionCounts::merge);
+                .reduce(router.counts(), PartitionCounts::merge);
         if (!lasted || counts.created() != logs.size()) {
             throw new CompletionException(new IOException(
                     lasted
@@ -168,7 +168,7 @@ public final class MirrorGateway {
     }
 
     private <T> CompletableFuture<List<T>> onOthers(IntFunction<CompletableFuture<T>> step) {
-        return all(IntStream.rangeClosed(2, neighbours.counts().created())
+        return all(IntStream.rangeClosed(2, router.counts().created())
                 .mapToObj(step)
                 .toList());
     }

@@ -9,7 +9,7 @@ public final class PartitionActivation {
     private static final int POLL_MS = 50;
 
     private final PartitionRunner first;
-    private final Neighbours neighbours;
+    private final PartitionRouter router;
     private final IntConsumer activate;
     private final AtomicBoolean polling = new AtomicBoolean();
 
@@ -18,15 +18,15 @@ public final class PartitionActivation {
      *
      * @param activate gets the new count of active partitions on the loop of partition 1, repeatedly until it is in effect
      */
-    public PartitionActivation(PartitionRunner first, Neighbours neighbours, IntConsumer activate) {
+    public PartitionActivation(PartitionRunner first, PartitionRouter router, IntConsumer activate) {
         this.first = first;
-        this.neighbours = neighbours;
+        this.router = router;
         this.activate = activate;
     }
 
     /** Polls until all created partitions are active. */
     public void start() {
-        PartitionCounts counts = neighbours.counts();
+        PartitionCounts counts = router.counts();
         if (counts.active() < counts.created() && polling.compareAndSet(false, true)) {
             first.loop().schedule(POLL_MS, this::poll);
         }
@@ -35,7 +35,7 @@ public final class PartitionActivation {
     private void poll() {
         first.let(engine -> {
             int prepared = engine.isLeading() ? engine.preparedPartitionCount() : 0;
-            if (prepared > neighbours.counts().active()) {
+            if (prepared > router.counts().active()) {
                 activate.accept(prepared);
             }
         });

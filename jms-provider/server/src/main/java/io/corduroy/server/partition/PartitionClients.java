@@ -46,7 +46,7 @@ final class PartitionClients {
             port.refuse(ErrorCode.NOT_LEADER, NodeFence.REFUSAL);
             return;
         }
-        if (turns.engine != null && !turns.engine.admits(client.instance(), client.vouchedUser())) {
+        if (turns.engine != null && !turns.engine.admits(client.instance(), client.verifiedUser())) {
             port.refuse(ErrorCode.NOT_AUTHORIZED, "this connection belongs to another user");
             return;
         }
@@ -57,7 +57,7 @@ final class PartitionClients {
         ClientInfo info = new ClientInfo(
                 client.resumable(),
                 client.clientId(),
-                client.vouchedUser(),
+                client.verifiedUser(),
                 client.userIdRequired(),
                 client.protocolVersion(),
                 access.subjectOf(client.identity()));

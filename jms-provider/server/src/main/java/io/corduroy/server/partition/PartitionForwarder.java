@@ -19,9 +19,9 @@ record PartitionForwarder(CompletionStage<Forwarder> node, BackupHold hold, Cons
     }
 
     @Override
-    public void checkShare(DestinationName queue, int partition, Consumer<Optional<String>> whenEnded) {
-        request(started ->
-                started.checkShare(queue, partition, failure -> onPartition.accept(() -> whenEnded.accept(failure))));
+    public void checkQueuePartition(DestinationName queue, int partition, Consumer<Optional<String>> whenEnded) {
+        request(started -> started.checkQueuePartition(
+                queue, partition, failure -> onPartition.accept(() -> whenEnded.accept(failure))));
     }
 
     @Override
@@ -44,13 +44,15 @@ record PartitionForwarder(CompletionStage<Forwarder> node, BackupHold hold, Cons
     }
 
     @Override
-    public void openShares(DestinationName name, Consumer<Reply> whenEnded) {
-        request(started -> started.openShares(name, reply -> onPartition.accept(() -> whenEnded.accept(reply))));
+    public void openQueuePartitions(DestinationName name, Consumer<Reply> whenEnded) {
+        request(started ->
+                started.openQueuePartitions(name, reply -> onPartition.accept(() -> whenEnded.accept(reply))));
     }
 
     @Override
-    public void readFullestShare(DestinationName queue, Consumer<Optional<Map<String, String>>> whenEnded) {
-        request(started -> started.readFullestShare(queue, row -> onPartition.accept(() -> whenEnded.accept(row))));
+    public void readFullestQueuePartition(DestinationName queue, Consumer<Optional<Map<String, String>>> whenEnded) {
+        request(started ->
+                started.readFullestQueuePartition(queue, row -> onPartition.accept(() -> whenEnded.accept(row))));
     }
 
     /** A request acts on another partition, so it is output. */

@@ -43,14 +43,14 @@ import org.slf4j.LoggerFactory;
  * Runs one partition: connects its engine to the event loop, clock, disk threads and clients. A disk failure or an
  * internal error stops the partition, not the process. Owned by the loop, except where a method says otherwise.
  */
-public final class PartitionRunner implements PartitionShell, PartitionDoor {
+public final class PartitionRunner implements PartitionShell, PartitionAcceptor {
 
     private static final Logger LOG = LoggerFactory.getLogger(PartitionRunner.class);
 
     private final int number;
     private final Loop loop;
     private final DiskThreads disks;
-    private final Neighbours neighbours;
+    private final PartitionRouter router;
     private final EngineTurns turns;
     private final EngineDisk disk;
     private final PartitionClients clients;
@@ -70,20 +70,20 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
      *
      * @param number of the partition
      * @param loop owns the partition
-     * @param neighbours the router that it joins when started
+     * @param router the router that it joins when started
      * @param clockMs the wall clock, or both clocks as a {@link NodeClock}
      */
-    public PartitionRunner(int number, Loop loop, DiskThreads disks, Neighbours neighbours, LongSupplier clockMs) {
+    public PartitionRunner(int number, Loop loop, DiskThreads disks, PartitionRouter router, LongSupplier clockMs) {
         this.number = number;
         this.loop = loop;
         this.disks = disks;
-        this.neighbours = neighbours;
-        this.turns = new EngineTurns(loop, clockMs, neighbours.access(), neighbours.stalls(), this::failed);
+        this.router = router;
+        this.turns = new EngineTurns(loop, clockMs, router.access(), router.stalls(), this::failed);
         this.metrics = new PartitionMetrics(number, turns);
         this.backupHold = new BackupHold(number, turns);
-        this.clients = new PartitionClients(number, turns, neighbours.access(), backupHold, metrics.sends);
-        this.disk = new EngineDisk(number, disks, turns, metrics.durableFlushes, neighbours.mirrorBudget());
-        this.mirrored = new MirroredPartition(number, turns, clients, disks.read(), neighbours.fence());
+        this.clients = new PartitionClients(number, turns, router.access(), backupHold, metrics.sends);
+        this.disk = new EngineDisk(number, disks, turns, metrics.durableFlushes, router.mirrorBudget());
+        this.mirrored = new MirroredPartition(number, turns, clients, disks.read(), router.fence());
     }
 
     /**
@@ -94,7 +94,7 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
      */
     public CompletableFuture<PartitionIdentity> start(PartitionEngine recovered, PartitionLog recoveredLog) {
         CompletableFuture<PartitionIdentity> ready = new CompletableFuture<>();
-        neighbours.enter(this);
+        router.enter(this);
         loop.execute(() -> {
             whenFailed = ready::completeExceptionally;
             open(recovered, recoveredLog, FixedRole.STANDALONE);
@@ -112,7 +112,7 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
 
     /** Starts as a follower. On the loop. */
     public void follow(PartitionEngine following, PartitionLog openedLog, ReplicaRole role) {
-        neighbours.enter(this);
+        router.enter(this);
         followsFromPosition = openedLog.appliedPosition();
         open(following, openedLog, role);
         turns.askForEndOfTurn();
@@ -120,7 +120,7 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
 
     /** Passes on a policy that a replica has on its disk, committed or not. Any thread. */
     public void onPolicyFound(AccessPolicy stored) {
-        neighbours.access().onFound(stored);
+        router.access().onFound(stored);
     }
 
     /** Whether a snapshot shows only the checkpoint of a longer log, which a follower applies once it has a leader. Any thread. */
@@ -239,12 +239,12 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
 
     @Override
     public void toPartition(int partition, PartitionMessage message) {
-        backupHold.emit(() -> neighbours.tell(partition, message));
+        backupHold.emit(() -> router.tell(partition, message));
     }
 
     @Override
     public int partitionOf(DestinationName destination) {
-        return neighbours.partitionOf(destination);
+        return router.partitionOf(destination);
     }
 
     @Override
@@ -264,17 +264,17 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
 
     @Override
     public int partitionCount() {
-        return neighbours.counts().active();
+        return router.counts().active();
     }
 
     @Override
     public int hashModulus() {
-        return neighbours.counts().hashModulus();
+        return router.counts().hashModulus();
     }
 
     @Override
     public int createdPartitionCount() {
-        return neighbours.counts().created();
+        return router.counts().created();
     }
 
     /** Gives the access policy, or empty if this node does not lead the partition or it is not active yet. Any thread. */
@@ -372,7 +372,7 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
     public Optional<Forwarder> forwarder() {
         PartitionEngine asking = turns.engine;
         return Optional.of(new PartitionForwarder(
-                neighbours.forwarder,
+                router.forwarder,
                 backupHold,
                 callback -> turns.queue(running -> {
                     if (running == asking) {
@@ -390,7 +390,7 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
 
     private void writeBackup(String label, BackupOutcome outcome) {
         try {
-            Backups.Written written = neighbours.backUp(label);
+            BackupWriter.Written written = router.backUp(label);
             turns.queue(running -> outcome.done(written.location(), written.endPositions()));
         } catch (IOException | RuntimeException | Error e) {
             turns.queue(running -> outcome.failed("backup failed: " + e.getMessage()));
@@ -400,27 +400,27 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
 
     @Override
     public boolean isOutOfSpace() {
-        return neighbours.mirrorBudget().isOutOfSpace(turns.clock.monotonicMs());
+        return router.mirrorBudget().isOutOfSpace(turns.clock.monotonicMs());
     }
 
     @Override
     public Map<AdminColumn, String> busyTimes() {
-        return metrics.busyTimes(neighbours.nodeCells());
+        return metrics.busyTimes(router.nodeCells());
     }
 
     @Override
     public boolean isSpaceScarce() {
-        return neighbours.disk().isSpaceScarce();
+        return router.disk().isSpaceScarce();
     }
 
     @Override
     public long mirrorKeepBytes() {
-        return neighbours.mirrorBudget().keepBytes(turns.clock.monotonicMs());
+        return router.mirrorBudget().keepBytes(turns.clock.monotonicMs());
     }
 
     /** Whether any log of the node has just found the disk full, or nearly so. */
     boolean isDiskFull() {
-        return neighbours.mirrorBudget().isDiskFull(turns.clock.monotonicMs());
+        return router.mirrorBudget().isDiskFull(turns.clock.monotonicMs());
     }
 
     /** The mirrors as of the previous call; empty unless this node leads. Any thread; does not block. */

@@ -1,6 +1,6 @@
 package io.corduroy.server.partition;
 
-import io.corduroy.server.metrics.Stage;
+import io.corduroy.server.metrics.StallStage;
 import io.corduroy.server.metrics.Stalls;
 
 /** Times a leader's wait from its own fsync to the commit, for one position at a time. On the partition's loop. */
@@ -30,7 +30,7 @@ final class QuorumWait {
         waiting &= leading;
         if (waiting && appliedPosition >= position) {
             waiting = false;
-            stalls.record(Stage.REPLICATION, startNs, nowNs, mark);
+            stalls.record(StallStage.REPLICATION, startNs, nowNs, mark);
         }
     }
 }

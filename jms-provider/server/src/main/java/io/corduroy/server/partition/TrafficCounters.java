@@ -2,9 +2,9 @@ package io.corduroy.server.partition;
 
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.destination.Destination;
-import io.corduroy.broker.state.destination.Traffic;
+import io.corduroy.broker.state.destination.DestinationCounters;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.server.metrics.Rates;
+import io.corduroy.server.metrics.MessageRates;
 import io.corduroy.server.metrics.TrafficCounts;
 import java.util.HashMap;
 import java.util.List;
@@ -27,7 +27,7 @@ final class TrafficCounters {
 
     private static final class Counter {
         @Nullable
-        Traffic source;
+        DestinationCounters source;
 
         boolean led;
         TrafficCounts read = TrafficCounts.NONE;
@@ -39,7 +39,7 @@ final class TrafficCounters {
         TrafficCounts increase = TrafficCounts.NONE;
 
         /** Also picks up the last increase of a source that was replaced. */
-        void advance(@Nullable Traffic current, boolean leading) {
+        void advance(@Nullable DestinationCounters current, boolean leading) {
             TrafficCounts now = countsOf(current);
             applied = now.minus(read);
             increase = led ? countsOf(source).minus(read) : TrafficCounts.NONE;
@@ -92,11 +92,11 @@ final class TrafficCounters {
     }
 
     /** The rates between the last two samples, which followers report too. */
-    Rates ratesOf(Destination destination) {
+    MessageRates ratesOf(Destination destination) {
         Counter counter = byName.get(destination.name());
         return counter == null || intervalMs <= 0
-                ? Rates.NONE
-                : new Rates(perSecond(counter.applied.sent()), perSecond(counter.applied.acknowledged()));
+                ? MessageRates.NONE
+                : new MessageRates(perSecond(counter.applied.sent()), perSecond(counter.applied.acknowledged()));
     }
 
     private double perSecond(long count) {
@@ -116,7 +116,7 @@ final class TrafficCounters {
         return others;
     }
 
-    private static TrafficCounts countsOf(@Nullable Traffic traffic) {
+    private static TrafficCounts countsOf(@Nullable DestinationCounters traffic) {
         return traffic == null
                 ? TrafficCounts.NONE
                 : new TrafficCounts(

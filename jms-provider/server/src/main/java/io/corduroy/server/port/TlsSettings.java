@@ -3,8 +3,8 @@ package io.corduroy.server.port;
 import io.corduroy.server.config.ConfigException;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.config.Settings;
-import io.corduroy.transport.tls.TlsOptions.PemFiles;
 import io.corduroy.transport.tls.TlsOptions;
+import io.corduroy.transport.tls.TlsOptions.PemFiles;
 import java.nio.file.Path;
 import java.util.Optional;
 

@@ -3,19 +3,19 @@ package io.corduroy.server.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.corduroy.metadata.ActualReplicas;
 import io.corduroy.metadata.ClusterImage;
 import io.corduroy.metadata.ClusterImage.Node;
 import io.corduroy.metadata.ClusterImage.Partition;
 import io.corduroy.metadata.ClusterSettings;
-import io.corduroy.metadata.Copies;
-import io.corduroy.metadata.Fact;
-import io.corduroy.metadata.Fact.Draining;
-import io.corduroy.metadata.Fact.Leaving;
-import io.corduroy.metadata.Fact.Placed;
-import io.corduroy.metadata.Fact.Rebalancing;
-import io.corduroy.metadata.Fact.Upgraded;
+import io.corduroy.metadata.MetadataRecord;
+import io.corduroy.metadata.MetadataRecord.Draining;
+import io.corduroy.metadata.MetadataRecord.Leaving;
+import io.corduroy.metadata.MetadataRecord.Placed;
+import io.corduroy.metadata.MetadataRecord.Rebalancing;
+import io.corduroy.metadata.MetadataRecord.Upgraded;
+import io.corduroy.metadata.NodeReleases;
 import io.corduroy.metadata.PartitionCounts;
-import io.corduroy.metadata.Releases;
 import io.corduroy.metadata.Zones;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.InvalidArgumentException;
@@ -34,14 +34,14 @@ import org.junit.jupiter.api.Test;
 class ClusterAdminTest {
     private static final List<Integer> FIRST_THREE = List.of(1, 2, 3);
 
-    private final List<Fact> proposed = new ArrayList<>();
+    private final List<MetadataRecord> proposed = new ArrayList<>();
     private final List<Runnable> tooLate = new ArrayList<>();
-    private ClusterImage image = image(3, FIRST_THREE, new Copies(9, FIRST_THREE, List.of(), 100));
+    private ClusterImage image = image(3, FIRST_THREE, new ActualReplicas(9, FIRST_THREE, List.of(), 100));
     private final ClusterAdmin desk =
             new ClusterAdmin(() -> image, () -> new ClusterHealth(List.of()), proposed::add, tooLate::add);
 
     /** So many nodes, and one partition. */
-    private static ClusterImage image(int nodeCount, List<Integer> replicas, Copies copies) {
+    private static ClusterImage image(int nodeCount, List<Integer> replicas, ActualReplicas copies) {
         TreeMap<Integer, Node> nodes = new TreeMap<>();
         for (int node = 1; node <= nodeCount; node++) {
             nodes.put(node, new Node(node, node, "c" + node + ":1", "p" + node + ":1", true, false, false));
@@ -49,7 +49,15 @@ class ClusterAdminTest {
         TreeMap<Integer, Partition> partitions = new TreeMap<>();
         partitions.put(1, new Partition(1, FIRST_THREE, replicas, copies, 1, 1, 1, 1, 77));
         return new ClusterImage(
-                9, 4711, nodes, new TreeMap<>(), partitions, false, Releases.UNKNOWN, ClusterSettings.NONE, Zones.NONE);
+                9,
+                4711,
+                nodes,
+                new TreeMap<>(),
+                partitions,
+                false,
+                NodeReleases.UNKNOWN,
+                ClusterSettings.NONE,
+                Zones.NONE);
     }
 
     /** The same nodes; the first ones run releases that can read up to these levels. */
@@ -66,7 +74,7 @@ class ClusterAdminTest {
                 image.left(),
                 image.partitions(),
                 image.rebalancing(),
-                new Releases(level, releases),
+                new NodeReleases(level, releases),
                 ClusterSettings.NONE,
                 Zones.NONE);
     }
@@ -82,7 +90,7 @@ class ClusterAdminTest {
 
     @Test
     void noticesNodesThatHaveNoReplicaToHold() {
-        Copies copies = new Copies(9, FIRST_THREE, List.of(), 100);
+        ActualReplicas copies = new ActualReplicas(9, FIRST_THREE, List.of(), 100);
 
         assertThat(GrowthRequests.spareNodesNotice(ClusterImage.EMPTY)).isEmpty();
         assertThat(GrowthRequests.spareNodesNotice(image(3, List.of(1), copies)))
@@ -94,7 +102,7 @@ class ClusterAdminTest {
 
     @Test
     void respondsWhenItIsDecided() throws Exception {
-        image = image(4, FIRST_THREE, new Copies(9, FIRST_THREE, List.of(), 100));
+        image = image(4, FIRST_THREE, new ActualReplicas(9, FIRST_THREE, List.of(), 100));
 
         var moved = ask(AdminVerb.CLUSTER_MOVE, "partition", "1", "to", "4,2,3");
         assertThat(moved).isNotDone();
@@ -107,7 +115,7 @@ class ClusterAdminTest {
 
     @Test
     void oneReplicaIsAProblemUnlessTheClusterIsMeantToHaveOneNode() {
-        ClusterImage restored = image(1, List.of(1), new Copies(9, List.of(1), List.of(), 100));
+        ClusterImage restored = image(1, List.of(1), new ActualReplicas(9, List.of(1), List.of(), 100));
         ClusterHealth health = new ClusterHealth(List.of());
 
         assertThat(ReplicaProblems.of(1, Set.of(1, 2, 3), restored, health))
@@ -136,18 +144,18 @@ class ClusterAdminTest {
         assertThat(ask(AdminVerb.CLUSTER_LEAVE, "node", "3", "force", "true")).isNotDone();
         assertThat(proposed).containsExactly(new Placed(1, List.of(1, 2)), new Leaving(3, true));
 
-        image = image(4, FIRST_THREE, new Copies(9, FIRST_THREE, List.of(), 100));
+        image = image(4, FIRST_THREE, new ActualReplicas(9, FIRST_THREE, List.of(), 100));
         assertThat(ask(AdminVerb.CLUSTER_LEAVE, "node", "2")).isNotDone();
         assertThat(proposed).last().isEqualTo(new Leaving(2, true));
 
-        image = image(1, List.of(1), new Copies(9, List.of(1), List.of(), 100));
+        image = image(1, List.of(1), new ActualReplicas(9, List.of(1), List.of(), 100));
         assertThatThrownBy(() -> ask(AdminVerb.CLUSTER_LEAVE, "node", "1", "force", "true"))
                 .hasMessageContaining("the only replica");
     }
 
     @Test
     void letsTwoLeaveOnlyIfTwoOthersAreThere() throws Exception {
-        image = image(4, FIRST_THREE, new Copies(9, FIRST_THREE, List.of(), 100));
+        image = image(4, FIRST_THREE, new ActualReplicas(9, FIRST_THREE, List.of(), 100));
         TreeMap<Integer, Node> nodes = new TreeMap<>(image.nodes());
         nodes.put(2, new Node(2, 2, "c2:1", "p2:1", true, false, true));
         image = new ClusterImage(
@@ -157,7 +165,7 @@ class ClusterAdminTest {
                 new TreeMap<>(),
                 image.partitions(),
                 false,
-                Releases.UNKNOWN,
+                NodeReleases.UNKNOWN,
                 ClusterSettings.NONE,
                 Zones.NONE);
 
@@ -186,7 +194,7 @@ class ClusterAdminTest {
                 new TreeMap<>(),
                 image.partitions(),
                 false,
-                Releases.UNKNOWN,
+                NodeReleases.UNKNOWN,
                 ClusterSettings.NONE,
                 Zones.NONE);
 
@@ -199,7 +207,7 @@ class ClusterAdminTest {
         assertThat(ask(AdminVerb.CLUSTER_DRAIN, "node", "1")).isNotDone();
         assertThat(proposed).containsExactly(new Draining(1, true));
 
-        image = image(1, FIRST_THREE, new Copies(9, FIRST_THREE, List.of(), 100)); // the others have never come
+        image = image(1, FIRST_THREE, new ActualReplicas(9, FIRST_THREE, List.of(), 100)); // the others have never come
         assertThatThrownBy(() -> ask(AdminVerb.CLUSTER_DRAIN, "node", "1"))
                 .hasMessageContaining("no other node can lead partition 1")
                 .hasMessageContaining("--undo");
@@ -210,7 +218,7 @@ class ClusterAdminTest {
 
     @Test
     void saysWhyNothingCanMoveWithoutAMajority() {
-        image = image(1, FIRST_THREE, new Copies(9, FIRST_THREE, List.of(), 100));
+        image = image(1, FIRST_THREE, new ActualReplicas(9, FIRST_THREE, List.of(), 100));
 
         assertThatThrownBy(() -> ask(AdminVerb.CLUSTER_LEAVE, "node", "1", "force", "true"))
                 .hasMessageContaining("[2, 3] are offline")
@@ -244,7 +252,7 @@ class ClusterAdminTest {
 
     @Test
     void showsWhatIsUnderWay() throws Exception {
-        image = image(4, List.of(4, 2, 3), new Copies(9, FIRST_THREE, List.of(4), 35));
+        image = image(4, List.of(4, 2, 3), new ActualReplicas(9, FIRST_THREE, List.of(4), 35));
 
         assertThat(ask(AdminVerb.CLUSTER_MOVES).join())
                 .containsExactly(Map.of("move", "partition 1 from 2 3 1 to 4 2 3", "progress", "35"));
@@ -275,7 +283,7 @@ class ClusterAdminTest {
 
     @Test
     void showsWhoHasCaughtUp() throws Exception {
-        image = image(4, List.of(4, 2, 3), new Copies(9, FIRST_THREE, List.of(4), 35, List.of(3)));
+        image = image(4, List.of(4, 2, 3), new ActualReplicas(9, FIRST_THREE, List.of(4), 35, List.of(3)));
 
         assertThat(ask(AdminVerb.CLUSTER_STATUS).join())
                 .extracting(row -> row.get("behind"))
@@ -319,6 +327,8 @@ class ClusterAdminTest {
                 .isNotDone();
 
         assertThat(proposed)
-                .containsExactly(new Fact.Grown(new PartitionCounts(1, 1, 4)), new Fact.ReplicationFactor(2));
+                .containsExactly(
+                        new MetadataRecord.Grown(new PartitionCounts(1, 1, 4)),
+                        new MetadataRecord.ReplicationFactor(2));
     }
 }

@@ -3,10 +3,10 @@ package io.corduroy.server.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.corduroy.metadata.ActualReplicas;
 import io.corduroy.metadata.ClusterImage;
 import io.corduroy.metadata.ClusterSettings;
-import io.corduroy.metadata.Copies;
-import io.corduroy.metadata.Releases;
+import io.corduroy.metadata.NodeReleases;
 import io.corduroy.metadata.Zones;
 import io.corduroy.replication.FollowerProgress;
 import io.corduroy.server.cluster.ClusterHealth.PartitionHealth;
@@ -29,7 +29,7 @@ class HealthTrackerTest {
     private static ClusterImage ledByNode1() {
         ClusterImage.Node node = new ClusterImage.Node(1, 1, "", "", true, false, false);
         ClusterImage.Partition partition =
-                new ClusterImage.Partition(1, List.of(1, 2), List.of(1, 2), Copies.UNKNOWN, 5, 1, 5, 1, 77);
+                new ClusterImage.Partition(1, List.of(1, 2), List.of(1, 2), ActualReplicas.UNKNOWN, 5, 1, 5, 1, 77);
         return new ClusterImage(
                 1,
                 1,
@@ -37,7 +37,7 @@ class HealthTrackerTest {
                 new TreeMap<>(),
                 new TreeMap<>(Map.of(1, partition)),
                 false,
-                Releases.UNKNOWN,
+                NodeReleases.UNKNOWN,
                 ClusterSettings.NONE,
                 Zones.NONE);
     }

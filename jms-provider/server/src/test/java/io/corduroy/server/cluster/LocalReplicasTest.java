@@ -4,15 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.log.sim.SimulatedDisk;
 import io.corduroy.log.storage.Storage;
-import io.corduroy.metadata.ClusterImage.Partition;
+import io.corduroy.metadata.ActualReplicas;
 import io.corduroy.metadata.ClusterImage;
+import io.corduroy.metadata.ClusterImage.Partition;
 import io.corduroy.metadata.ClusterSettings;
-import io.corduroy.metadata.Copies;
-import io.corduroy.metadata.Releases;
+import io.corduroy.metadata.NodeReleases;
 import io.corduroy.metadata.Zones;
 import io.corduroy.server.partition.DiskTasks;
 import io.corduroy.server.partition.DiskThreads;
-import io.corduroy.server.partition.Neighbours;
+import io.corduroy.server.partition.PartitionRouter;
 import io.corduroy.server.partition.PartitionRunner;
 import io.corduroy.transport.loop.Cancellable;
 import io.corduroy.transport.loop.Loop;
@@ -69,13 +69,13 @@ class LocalReplicasTest {
         disk.kill(); // whatever is asked of it fails from now on
         StillLoop loop = new StillLoop();
         DiskThreads disks = new DiskThreads(new AtOnce(), new AtOnce(), new AtOnce());
-        PartitionRunner runner = new PartitionRunner(1, loop, disks, new Neighbours(1, Optional.empty()), () -> 0);
+        PartitionRunner runner = new PartitionRunner(1, loop, disks, new PartitionRouter(1, Optional.empty()), () -> 0);
         LocalReplicas replicas =
                 new LocalReplicas(4, 1, List.of(runner), broken, disks, (of, known, files, whenGivenUp) -> {
                     throw new AssertionError("there are no files");
                 });
         TreeMap<Integer, Partition> partitions = new TreeMap<>();
-        partitions.put(1, new Partition(1, List.of(1), List.of(1, 4), Copies.UNKNOWN, 1, 1, 1, 1, 77));
+        partitions.put(1, new Partition(1, List.of(1), List.of(1, 4), ActualReplicas.UNKNOWN, 1, 1, 1, 1, 77));
 
         replicas.onImage(new ClusterImage(
                 9,
@@ -84,7 +84,7 @@ class LocalReplicasTest {
                 new TreeMap<>(),
                 partitions,
                 false,
-                Releases.UNKNOWN,
+                NodeReleases.UNKNOWN,
                 ClusterSettings.NONE,
                 Zones.NONE));
         assertThat(loop.later).hasSize(1);

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.metadata.ClusterImage;
 import io.corduroy.metadata.ClusterSettings;
-import io.corduroy.metadata.Releases;
+import io.corduroy.metadata.NodeReleases;
 import io.corduroy.metadata.Zones;
 import io.corduroy.replication.Release;
 import io.corduroy.replication.VersionRange;
@@ -44,7 +44,7 @@ class PeerAdmissionTest {
                 new TreeMap<>(),
                 new TreeMap<>(),
                 false,
-                new Releases(level, new TreeMap<>()),
+                new NodeReleases(level, new TreeMap<>()),
                 ClusterSettings.NONE,
                 Zones.NONE));
         return admission;
@@ -62,7 +62,7 @@ class PeerAdmissionTest {
                 left,
                 new TreeMap<>(),
                 false,
-                Releases.UNKNOWN,
+                NodeReleases.UNKNOWN,
                 ClusterSettings.NONE,
                 Zones.NONE));
     }

@@ -2,13 +2,13 @@ package io.corduroy.server.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.corduroy.replication.PeerMessage.TakeOver;
 import io.corduroy.replication.PeerMessage;
+import io.corduroy.replication.PeerMessage.TakeOver;
 import io.corduroy.replication.Release;
 import io.corduroy.replication.wire.PeerCodec;
+import io.corduroy.replication.wire.PeerFrame;
 import io.corduroy.replication.wire.PeerFrame.Hello;
 import io.corduroy.replication.wire.PeerFrame.Said;
-import io.corduroy.replication.wire.PeerFrame;
 import io.corduroy.server.config.ListenAddress;
 import io.corduroy.transport.CloseReason;
 import io.corduroy.transport.Link;
@@ -64,7 +64,7 @@ class PeerLinksTest {
         return new Hello(Release.present("test"), 0, "test", node, 1, node, "", 0);
     }
 
-    private static final class Deaf implements Peers.Listener {
+    private static final class Deaf implements PeerTransport.Listener {
         @Override
         public void onMessage(int from, int partition, PeerMessage message) {}
 

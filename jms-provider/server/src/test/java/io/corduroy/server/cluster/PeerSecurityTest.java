@@ -3,8 +3,8 @@ package io.corduroy.server.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.corduroy.replication.PeerMessage.TakeOver;
 import io.corduroy.replication.PeerMessage;
+import io.corduroy.replication.PeerMessage.TakeOver;
 import io.corduroy.replication.Release;
 import io.corduroy.replication.wire.PeerFrame.Hello;
 import io.corduroy.server.config.ConfigException;
@@ -68,7 +68,7 @@ class PeerSecurityTest {
                 loops,
                 PeerSecurity.links(config(assignments)),
                 1 << 20,
-                new Peers.Listener() {
+                new PeerTransport.Listener() {
                     @Override
                     public void onMessage(int from, int partition, PeerMessage message) {
                         heard.add(from);

@@ -9,7 +9,7 @@ import io.corduroy.log.PartitionLog;
 import io.corduroy.log.sim.DiskFault;
 import io.corduroy.log.sim.SimulatedDisk;
 import io.corduroy.log.storage.DiskFullException;
-import io.corduroy.replication.Promise;
+import io.corduroy.replication.StoredVote;
 import io.corduroy.server.cluster.LocalReplicasTest.AtOnce;
 import io.corduroy.server.cluster.LocalReplicasTest.StillLoop;
 import io.corduroy.server.partition.DiskThreads;
@@ -28,7 +28,7 @@ class ReplicaDiskTest {
     private final List<String> told = new ArrayList<>();
 
     private void save(long epoch) {
-        disk.save(new Promise(7, epoch, 9), () -> told.add("saved " + epoch), e -> told.add("failed " + epoch));
+        disk.save(new StoredVote(7, epoch, 9), () -> told.add("saved " + epoch), e -> told.add("failed " + epoch));
     }
 
     @Test
@@ -38,7 +38,7 @@ class ReplicaDiskTest {
         opened.replay(batch -> {});
         PartitionLog log = opened.log();
         log.beginEpoch(1);
-        log.append(0, ByteBuffer.allocate(100), Durability.FORCED);
+        log.append(0, ByteBuffer.allocate(100), Durability.FSYNCED);
         log.onFlushed(Objects.requireNonNull(log.takeFlush()).run());
         List<Long> held = new ArrayList<>();
 
@@ -60,7 +60,7 @@ class ReplicaDiskTest {
 
         assertThat(told).containsExactly("saved 11");
         simulated.powerCut();
-        assertThat(new VoteFile(simulated.storage(), () -> 8).read()).isEqualTo(new Promise(7, 11, 9));
+        assertThat(new VoteFile(simulated.storage(), () -> 8).read()).isEqualTo(new StoredVote(7, 11, 9));
     }
 
     /** A full copy-on-write file system cannot even overwrite the vote. That must not require a restart. */
@@ -68,7 +68,7 @@ class ReplicaDiskTest {
     void savesTheNewestVoteWhenAFullDiskHasRoomAgain() throws IOException {
         disk.readVote();
         simulated.setFault((operation, path) -> {
-            if (operation == DiskFault.Operation.FORCE) {
+            if (operation == DiskFault.Operation.FSYNC) {
                 throw new DiskFullException("no space left for " + path);
             }
         });
@@ -80,6 +80,6 @@ class ReplicaDiskTest {
         simulated.setFault(DiskFault.NONE);
         List.copyOf(loop.later).forEach(Runnable::run);
         assertThat(told).containsExactly("saved 12");
-        assertThat(disk.readVote()).isEqualTo(new Promise(7, 12, 9));
+        assertThat(disk.readVote()).isEqualTo(new StoredVote(7, 12, 9));
     }
 }

@@ -16,7 +16,7 @@ class ReplicaFilesTest {
             node.directory("partition-3").create(name).close();
             node.directory("transient-3").create(name).close();
         }
-        node.directory("partition-3").forceDirectory();
+        node.directory("partition-3").fsyncDirectory();
         return node;
     }
 

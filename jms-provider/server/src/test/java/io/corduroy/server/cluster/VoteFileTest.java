@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.corduroy.log.sim.SimulatedDisk;
-import io.corduroy.replication.Promise;
+import io.corduroy.replication.StoredVote;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
@@ -18,11 +18,11 @@ class VoteFileTest {
 
     @Test
     void knowsADiskAgainUntilItIsEmptied() throws IOException {
-        Promise first = file().read();
+        StoredVote first = file().read();
         disk.powerCut();
-        Promise again = file().read();
+        StoredVote again = file().read();
         disk.remove("/promise");
-        Promise other = file().read();
+        StoredVote other = file().read();
 
         assertThat(first.epoch()).isZero();
         assertThat(again).isEqualTo(first);
@@ -31,8 +31,8 @@ class VoteFileTest {
 
     @Test
     void keepsWhatWasSavedLast() throws IOException {
-        Promise vote = new Promise(7, 12, 9);
-        file().save(new Promise(7, 11, 7));
+        StoredVote vote = new StoredVote(7, 12, 9);
+        file().save(new StoredVote(7, 11, 7));
         file().save(vote);
         disk.powerCut();
 

@@ -3,13 +3,13 @@ package io.corduroy.server.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.corduroy.metadata.ActualReplicas;
 import io.corduroy.metadata.ClusterImage;
 import io.corduroy.metadata.ClusterImage.Node;
 import io.corduroy.metadata.ClusterImage.Partition;
 import io.corduroy.metadata.ClusterSettings;
-import io.corduroy.metadata.Copies;
-import io.corduroy.metadata.Fact;
-import io.corduroy.metadata.Releases;
+import io.corduroy.metadata.MetadataRecord;
+import io.corduroy.metadata.NodeReleases;
 import io.corduroy.metadata.Zones;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.InvalidArgumentException;
@@ -30,7 +30,7 @@ class ZoneAdminTest {
     private static final List<Integer> REPLICAS = List.of(1, 2, 3);
     private static final List<Integer> NODES = List.of(1, 2, 3, 4);
 
-    private final List<Fact> proposed = new ArrayList<>();
+    private final List<MetadataRecord> proposed = new ArrayList<>();
     private Zones zones = new Zones(Map.of(1, "a", 2, "b", 3, "c", 4, "a"), "");
     private List<Integer> metadataVoters = REPLICAS;
     private int level = 3;
@@ -40,7 +40,7 @@ class ZoneAdminTest {
         TreeMap<Integer, Node> nodes = new TreeMap<>();
         NODES.forEach(node -> nodes.put(node, new Node(node, 1, "", "", node != offline, false, false)));
         Partition partition =
-                new Partition(1, REPLICAS, REPLICAS, new Copies(9, REPLICAS, List.of(), 100), 1, 1, 1, 1, 77);
+                new Partition(1, REPLICAS, REPLICAS, new ActualReplicas(9, REPLICAS, List.of(), 100), 1, 1, 1, 1, 77);
         return new ClusterImage(
                 9,
                 1,
@@ -48,7 +48,7 @@ class ZoneAdminTest {
                 new TreeMap<>(),
                 new TreeMap<>(Map.of(1, partition)),
                 false,
-                new Releases(level, new TreeMap<>()),
+                new NodeReleases(level, new TreeMap<>()),
                 ClusterSettings.NONE,
                 zones);
     }
@@ -105,7 +105,8 @@ class ZoneAdminTest {
         ask(AdminVerb.CLUSTER_MOVE, Map.of("partition", "1", "to", "4,2,3"));
         ask(AdminVerb.CLUSTER_LEAVE, Map.of("node", "1"));
 
-        assertThat(proposed).containsExactly(new Fact.Placed(1, List.of(4, 2, 3)), new Fact.Leaving(1, true));
+        assertThat(proposed)
+                .containsExactly(new MetadataRecord.Placed(1, List.of(4, 2, 3)), new MetadataRecord.Leaving(1, true));
     }
 
     @Test
@@ -131,7 +132,7 @@ class ZoneAdminTest {
         assertThatThrownBy(() -> ask(AdminVerb.CLUSTER_LEADER_ZONE, Map.of("zone", "b")))
                 .hasMessageContaining("not joined");
 
-        assertThat(proposed).containsExactly(new Fact.LeaderZone("b"), new Fact.LeaderZone(""));
+        assertThat(proposed).containsExactly(new MetadataRecord.LeaderZone("b"), new MetadataRecord.LeaderZone(""));
     }
 
     @Test

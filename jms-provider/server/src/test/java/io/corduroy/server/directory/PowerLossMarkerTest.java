@@ -8,7 +8,7 @@ import io.corduroy.log.storage.MemoryStorage;
 import io.corduroy.log.storage.Storage;
 import io.corduroy.server.Node;
 import io.corduroy.server.config.NodeConfig;
-import io.corduroy.server.offline.NodeAtRest;
+import io.corduroy.server.offline.OfflineNode;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -35,11 +35,11 @@ final class PowerLossMarkerTest {
     void beAMember() throws IOException {
         NodeConfig config = NodeConfig.defaults().with("node.data", directory.toString(), "test");
         Node.start(config).close();
-        try (NodeAtRest node = NodeAtRest.open(config)) {
+        try (OfflineNode node = OfflineNode.open(config)) {
             node.foundCluster();
         }
         storage = FileStorage.open(directory);
-        mark = new PowerLossMarker(storage, NodeAtRest.replicas(storage, NodeIdentity.read(storage), config));
+        mark = new PowerLossMarker(storage, NodeLogs.offlineReplicas(storage, NodeIdentity.read(storage), config));
         disk = disk();
     }
 

@@ -26,14 +26,14 @@ class DescriptorShortageTest {
 
     @Test
     void aCallWaitsForADescriptor() throws IOException {
-        failingTwice("Too many open files").forceDirectory();
+        failingTwice("Too many open files").fsyncDirectory();
 
         assertThat(calls).hasValue(3);
     }
 
     @Test
     void anotherFailureIsNotRepeated() {
-        assertThatThrownBy(failingTwice("Input/output error")::forceDirectory).isInstanceOf(FileSystemException.class);
+        assertThatThrownBy(failingTwice("Input/output error")::fsyncDirectory).isInstanceOf(FileSystemException.class);
         assertThat(calls).hasValue(1);
     }
 }

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.corduroy.server.Node;
+import io.corduroy.server.cluster.ClusterHealth;
 import io.corduroy.server.cluster.ClusterHealth.PartitionHealth;
 import io.corduroy.server.cluster.ClusterHealth.ReplicaHealth;
 import io.corduroy.server.cluster.ClusterHealth.ReplicaState;
-import io.corduroy.server.cluster.ClusterHealth;
 import io.corduroy.server.config.ConfigException;
 import io.corduroy.server.config.NodeConfig;
 import java.util.List;
@@ -25,7 +25,7 @@ class NodeHttpTest {
 
     @Test
     void aNodeIsReadyOnceItHasCaughtUpAndWhileThereAreLeaders() {
-        Readiness readiness = new Readiness(1);
+        ReadinessCheck readiness = new ReadinessCheck(1);
 
         assertThat(readiness.problem(health(OptionalInt.of(2), ReplicaState.LAGGING)))
                 .contains("catching up on partitions [0, 1]");

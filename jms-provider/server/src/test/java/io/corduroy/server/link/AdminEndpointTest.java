@@ -14,7 +14,7 @@ import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
 
 class AdminEndpointTest {
-    private record AtLevel(int level) implements LinkContext.ClusterDoor {
+    private record AtLevel(int level) implements LinkContext.ClusterAcceptor {
         @Override
         public CompletionStage<List<Map<String, String>>> administer(AdminRequest request) {
             return CompletableFuture.completedFuture(List.of());

@@ -38,7 +38,7 @@ class HostileInputTest {
     private final Loops loops = Loops.start("test", 1);
     private final RecordingPartition partition =
             new RecordingPartition(1, loops.all().get(0));
-    private FrontDoor acceptor;
+    private ClientAcceptor acceptor;
     private TcpListener listener;
     private TcpListener impatient;
     private RawClient bystander;
@@ -51,7 +51,7 @@ class HostileInputTest {
                 codec,
                 () -> new MetadataImage(1, List.of()),
                 Optional::empty,
-                LinkContext.ClusterDoor.NONE,
+                LinkContext.ClusterAcceptor.NONE,
                 List.of(partition),
                 Authenticator.ANYBODY,
                 false,
@@ -60,7 +60,7 @@ class HostileInputTest {
                 100,
                 5_000,
                 false);
-        acceptor = new FrontDoor(context, 100);
+        acceptor = new ClientAcceptor(context, 100);
         LinkOptions options =
                 LinkOptions.defaults().withHandshake(300, 16 * 1024).withLingerMs(200);
         impatient = new TcpTransport<Frame>(codec, options)

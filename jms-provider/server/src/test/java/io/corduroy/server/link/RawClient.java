@@ -138,7 +138,7 @@ public final class RawClient implements LinkHandler<Frame> {
                 frame.expirationMs(),
                 frame.deliveryTimeMs(),
                 frame.bodyBytes(),
-                frame.pieces(),
+                frame.chunks(),
                 frame.origin(),
                 copy.put(frame.message().duplicate()).flip(),
                 frame.sentLane(),

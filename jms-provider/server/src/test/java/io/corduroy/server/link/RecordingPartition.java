@@ -1,13 +1,13 @@
 package io.corduroy.server.link;
 
 import io.corduroy.protocol.ClientInstanceId;
+import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ClientFrame.Attach;
 import io.corduroy.protocol.frame.ClientFrame.Command;
-import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.server.partition.ClientLogin;
 import io.corduroy.server.partition.ClientPort;
-import io.corduroy.server.partition.PartitionDoor;
+import io.corduroy.server.partition.PartitionAcceptor;
 import io.corduroy.transport.loop.Loop;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** A partition that records its calls, responds to Attach and confirms each send. */
-final class RecordingPartition implements PartitionDoor {
+final class RecordingPartition implements PartitionAcceptor {
 
     private final int number;
     private final Loop loop;

@@ -51,7 +51,7 @@ class ServerLinkTest {
 
     private final Authenticator authenticator = login -> CompletableFuture.completedFuture(
             login.user().equals("mallory") ? Authenticator.Verdict.REJECTED : Authenticator.Verdict.ACCEPTED);
-    private FrontDoor acceptor;
+    private ClientAcceptor acceptor;
     private TcpListener listener;
     private InVmTransport<Frame> inVm;
 
@@ -76,7 +76,7 @@ class ServerLinkTest {
                 100,
                 5_000,
                 false);
-        acceptor = new FrontDoor(context, maxConnections);
+        acceptor = new ClientAcceptor(context, maxConnections);
         listener = new TcpTransport<Frame>(codec, OPTIONS)
                 .listen(loops, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), acceptor::acceptTcp);
         inVm = new InVmTransport<>(codec, OPTIONS);
@@ -100,7 +100,7 @@ class ServerLinkTest {
         assertThat(welcome.node()).isEqualTo(3);
         assertThat(welcome.version()).isEqualTo(ProtocolVersion.NEWEST);
         assertThat(welcome.maxFrameBytes()).isEqualTo(MAX_FRAME);
-        assertThat(welcome.pieceBytes()).isEqualTo(100);
+        assertThat(welcome.chunkBytes()).isEqualTo(100);
         assertThat(client.expect(Attached.class).requestId()).isEqualTo(9);
         assertThat(two.next()).isEqualTo("connect raw-1");
         assertThat(one.isSilent()).isTrue();
@@ -483,8 +483,8 @@ class ServerLinkTest {
         return new RawClient(handler -> inVm.connect(loops.next(), "node", handler));
     }
 
-    /** Like {@link LinkContext.ClusterDoor#NONE}, at the level that the test sets. */
-    private static final class ClusterAtLevel implements LinkContext.ClusterDoor {
+    /** Like {@link LinkContext.ClusterAcceptor#NONE}, at the level that the test sets. */
+    private static final class ClusterAtLevel implements LinkContext.ClusterAcceptor {
         @Override
         public CompletionStage<List<Map<String, String>>> administer(AdminRequest asked)
                 throws InvalidArgumentException {

@@ -173,7 +173,7 @@ class FileAuthenticatorTest {
     @Test
     void aFileThatIsBeingRewrittenEndsNoConnection() throws Exception {
         UserDirectory users = authenticator.directory().orElseThrow();
-        Optional<Grant> grant = Optional.of(new Grant(1, 0));
+        Optional<PasswordProof> grant = Optional.of(new PasswordProof(1, 0));
         Files.writeString(file, "");
         assertThat(List.of(users.poll(), users.poll(), users.poll())).allMatch(Set::isEmpty);
         Files.writeString(file, "# the first line\n");

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class LoginProofTest {
-    private static final Grant GRANT = new Grant(7, 100);
+    private static final PasswordProof GRANT = new PasswordProof(7, 100);
 
     private final LoginTable table = table("key", Map.of());
     private final String proof = LoginProof.issue(table, "ada", "c1", GRANT, 1_000);
@@ -63,7 +63,7 @@ class LoginProofTest {
             }
         });
 
-        String issued = users.proofOf("ada", "c1", new Grant(7, 5_000)).orElseThrow();
+        String issued = users.proofOf("ada", "c1", new PasswordProof(7, 5_000)).orElseThrow();
 
         assertThat(LoginProof.verify(table, "ada", "c1", issued, 1_000)).isPresent();
         assertThat(LoginProof.verify(table("key", Map.of("user:ada", 101L)), "ada", "c1", issued, 1_000))

@@ -38,7 +38,7 @@ class MonitoringFilesTest {
                 1,
                 0,
                 1,
-                Rates.NONE,
+                MessageRates.NONE,
                 0,
                 new FlushMeter(),
                 List.of(DestinationSnapshot.others(List.of())),

@@ -21,7 +21,7 @@ class PrometheusTextTest {
 
     @Test
     void everyMetricHasItsDeclaredNameAndAnIntegerValue() {
-        Rates rates = new Rates(0, 0);
+        MessageRates rates = new MessageRates(0, 0);
         DestinationSnapshot queue = new DestinationSnapshot(
                 "queue",
                 "a \\\n$1}",

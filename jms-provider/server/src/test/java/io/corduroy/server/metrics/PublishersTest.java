@@ -33,7 +33,7 @@ class PublishersTest {
                 1,
                 0,
                 7,
-                new Rates(0, 0),
+                new MessageRates(0, 0),
                 0,
                 new FlushMeter(),
                 List.of(),

@@ -21,20 +21,20 @@ class StallsTest {
 
     @Test
     void countsOnlyDelaysAboveTenMilliseconds() {
-        stalls.record(Stage.FSYNC, 0, 10 * MS, stalls.mark());
-        stalls.record(Stage.FSYNC, 20 * MS, 50 * MS, stalls.mark());
-        stalls.record(Stage.FSYNC, 60 * MS, 71 * MS, stalls.mark());
+        stalls.record(StallStage.FSYNC, 0, 10 * MS, stalls.mark());
+        stalls.record(StallStage.FSYNC, 20 * MS, 50 * MS, stalls.mark());
+        stalls.record(StallStage.FSYNC, 60 * MS, 71 * MS, stalls.mark());
 
-        assertThat(counted(100)).containsExactly(new StallSnapshot(Stage.FSYNC, 2, 41, 30));
+        assertThat(counted(100)).containsExactly(new StallSnapshot(StallStage.FSYNC, 2, 41, 30));
     }
 
     @Test
     void countsOneDelayOfSeveralPartitionsOnce() {
-        stalls.record(Stage.FSYNC, 0, 40 * MS, stalls.mark());
-        stalls.record(Stage.FSYNC, 5 * MS, 42 * MS, stalls.mark());
-        stalls.record(Stage.FSYNC, 6 * MS, 41 * MS, stalls.mark());
+        stalls.record(StallStage.FSYNC, 0, 40 * MS, stalls.mark());
+        stalls.record(StallStage.FSYNC, 5 * MS, 42 * MS, stalls.mark());
+        stalls.record(StallStage.FSYNC, 6 * MS, 41 * MS, stalls.mark());
 
-        assertThat(counted(100)).containsExactly(new StallSnapshot(Stage.FSYNC, 1, 42, 40));
+        assertThat(counted(100)).containsExactly(new StallSnapshot(StallStage.FSYNC, 1, 42, 40));
     }
 
     @Test
@@ -43,12 +43,13 @@ class StallsTest {
 
         long mark = stalls.mark();
         pausesMs.addAndGet(25);
-        stalls.record(Stage.EVENT_LOOP, 0, 30 * MS, mark);
-        stalls.record(Stage.FSYNC, 0, 200 * MS, mark);
+        stalls.record(StallStage.EVENT_LOOP, 0, 30 * MS, mark);
+        stalls.record(StallStage.FSYNC, 0, 200 * MS, mark);
 
         assertThat(counted(300))
                 .containsExactly(
-                        new StallSnapshot(Stage.COLLECTION, 1, 30, 30), new StallSnapshot(Stage.FSYNC, 1, 200, 200));
+                        new StallSnapshot(StallStage.COLLECTION, 1, 30, 30),
+                        new StallSnapshot(StallStage.FSYNC, 1, 200, 200));
     }
 
     @Test
@@ -56,17 +57,17 @@ class StallsTest {
         long mark = stalls.mark();
         stalls.watchCollections(pausesMs::get);
 
-        stalls.record(Stage.EVENT_LOOP, 0, 30 * MS, mark);
+        stalls.record(StallStage.EVENT_LOOP, 0, 30 * MS, mark);
 
-        assertThat(counted(100)).containsExactly(new StallSnapshot(Stage.EVENT_LOOP, 1, 30, 30));
+        assertThat(counted(100)).containsExactly(new StallSnapshot(StallStage.EVENT_LOOP, 1, 30, 30));
     }
 
     @Test
     void reportsTheLongestDelayForAtLeastAMinuteAndAtMostTwo() {
-        stalls.record(Stage.REPLICATION, 0, 20 * MS, stalls.mark());
-        stalls.record(Stage.REPLICATION, 59_000 * MS, 59_050 * MS, stalls.mark());
+        stalls.record(StallStage.REPLICATION, 0, 20 * MS, stalls.mark());
+        stalls.record(StallStage.REPLICATION, 59_000 * MS, 59_050 * MS, stalls.mark());
 
-        assertThat(counted(119_050)).containsExactly(new StallSnapshot(Stage.REPLICATION, 2, 70, 50));
-        assertThat(counted(121_000)).containsExactly(new StallSnapshot(Stage.REPLICATION, 2, 70, 0));
+        assertThat(counted(119_050)).containsExactly(new StallSnapshot(StallStage.REPLICATION, 2, 70, 50));
+        assertThat(counted(121_000)).containsExactly(new StallSnapshot(StallStage.REPLICATION, 2, 70, 0));
     }
 }

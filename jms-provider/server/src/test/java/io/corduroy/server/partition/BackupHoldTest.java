@@ -33,9 +33,9 @@ class BackupHoldTest {
 
     private final Loops loops = Loops.start("test", 1);
     private final DiskThreads disks = DiskThreads.start("test");
-    private final Neighbours neighbours = new Neighbours(1, Optional.empty());
+    private final PartitionRouter router = new PartitionRouter(1, Optional.empty());
     private final PartitionRunner runner =
-            new PartitionRunner(1, loops.next(), disks, neighbours, System::currentTimeMillis);
+            new PartitionRunner(1, loops.next(), disks, router, System::currentTimeMillis);
     private final List<String> calls = new CopyOnWriteArrayList<>();
 
     @BeforeEach
@@ -81,11 +81,11 @@ class BackupHoldTest {
 
     @Test
     void requestsToOtherPartitionsAreHeld() throws Exception {
-        neighbours.forwardWith(recording("forwarder", Forwarder.class));
+        router.forwardWith(recording("forwarder", Forwarder.class));
 
         duringHold(() -> runner.forwarder()
                 .orElseThrow()
-                .openShares(new DestinationName(DestinationName.Kind.QUEUE, "orders"), reply -> {}));
+                .openQueuePartitions(new DestinationName(DestinationName.Kind.QUEUE, "orders"), reply -> {}));
 
         assertThat(calls).containsExactly("end", "forwarder openShares");
     }

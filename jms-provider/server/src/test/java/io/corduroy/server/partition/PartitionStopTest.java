@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.broker.BrokerConfig;
 import io.corduroy.broker.PartitionEngine;
-import io.corduroy.broker.Replication;
+import io.corduroy.broker.ReplicationStatus;
 import io.corduroy.log.LogConfig;
 import io.corduroy.log.OpenedLog;
 import io.corduroy.log.PartitionLog;
@@ -23,8 +23,8 @@ import org.junit.jupiter.api.Test;
 class PartitionStopTest {
     private final Loops loops = Loops.start("test", 1);
     private final DiskThreads disks = DiskThreads.start("test");
-    private final PartitionRunner runner =
-            new PartitionRunner(1, loops.next(), disks, new Neighbours(1, Optional.empty()), System::currentTimeMillis);
+    private final PartitionRunner runner = new PartitionRunner(
+            1, loops.next(), disks, new PartitionRouter(1, Optional.empty()), System::currentTimeMillis);
 
     @AfterEach
     void close() {
@@ -62,7 +62,7 @@ class PartitionStopTest {
         task.get(1, TimeUnit.MINUTES);
     }
 
-    private static final class NoQuorum implements Replication, ReplicaRole {
+    private static final class NoQuorum implements ReplicationStatus, ReplicaRole {
         @Override
         public void onTurnEnding(PartitionEngine running) {}
 

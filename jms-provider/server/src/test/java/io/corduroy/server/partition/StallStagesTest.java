@@ -4,15 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.broker.BrokerConfig;
 import io.corduroy.broker.PartitionEngine;
-import io.corduroy.broker.Replication;
+import io.corduroy.broker.ReplicationStatus;
 import io.corduroy.log.LogConfig;
 import io.corduroy.log.OpenedLog;
 import io.corduroy.log.PartitionLog;
 import io.corduroy.log.storage.LogFile;
 import io.corduroy.log.storage.MemoryStorage;
 import io.corduroy.log.storage.Storage;
-import io.corduroy.server.metrics.Stage;
 import io.corduroy.server.metrics.StallSnapshot;
+import io.corduroy.server.metrics.StallStage;
 import io.corduroy.transport.loop.Loops;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
@@ -34,9 +34,9 @@ class StallStagesTest {
 
     private final Loops loops = Loops.start("test", 1);
     private final DiskThreads disks = DiskThreads.start("test");
-    private final Neighbours neighbours = new Neighbours(1, Optional.empty());
+    private final PartitionRouter router = new PartitionRouter(1, Optional.empty());
     private final PartitionRunner runner =
-            new PartitionRunner(1, loops.next(), disks, neighbours, System::currentTimeMillis);
+            new PartitionRunner(1, loops.next(), disks, router, System::currentTimeMillis);
     private final Quorum quorum = new Quorum();
     private volatile boolean slowFsyncs;
 
@@ -52,7 +52,7 @@ class StallStagesTest {
 
         inTurn(engine -> delay());
 
-        assertThat(stalled()).contains(Stage.EVENT_LOOP);
+        assertThat(stalled()).contains(StallStage.EVENT_LOOP);
     }
 
     @Test
@@ -61,7 +61,7 @@ class StallStagesTest {
 
         lead();
 
-        assertThat(stalled()).containsAnyOf(Stage.FSYNC, Stage.SEGMENT_PREPARATION);
+        assertThat(stalled()).containsAnyOf(StallStage.FSYNC, StallStage.SEGMENT_PREPARATION);
     }
 
     @Test
@@ -79,7 +79,7 @@ class StallStagesTest {
         delay();
         inTurn(commit);
 
-        assertThat(stalled()).contains(Stage.REPLICATION);
+        assertThat(stalled()).contains(StallStage.REPLICATION);
     }
 
     /** Returns when the leader has fsynced its first record. */
@@ -139,14 +139,14 @@ class StallStagesTest {
         assertThat(ended.await(1, TimeUnit.MINUTES)).isTrue();
     }
 
-    private List<Stage> stalled() {
-        return neighbours.stalls().snapshot(System.nanoTime()).stream()
+    private List<StallStage> stalled() {
+        return router.stalls().snapshot(System.nanoTime()).stream()
                 .filter(each -> each.totalMs() >= DELAY_MS)
                 .map(StallSnapshot::stage)
                 .toList();
     }
 
-    private static final class Quorum implements Replication, ReplicaRole {
+    private static final class Quorum implements ReplicationStatus, ReplicaRole {
         final Semaphore flushes = new Semaphore(0);
         volatile int level = 1;
         long commitPosition;

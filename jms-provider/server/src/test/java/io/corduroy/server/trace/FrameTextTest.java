@@ -18,8 +18,8 @@ class FrameTextTest {
 
     @Test
     void showsNumbersAndTheSizesOfBuffers() {
-        assertThat(text.of(new ServerFrame.Piece(1, 7, ByteBuffer.allocate(20))))
-                .isEqualTo("Piece(partition=1 requestId=7 bytes=20B)");
+        assertThat(text.of(new ServerFrame.Chunk(1, 7, ByteBuffer.allocate(20))))
+                .isEqualTo("Chunk(partition=1 requestId=7 bytes=20B)");
     }
 
     @Test

@@ -4,16 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.corduroy.client.CorduroyConnectionFactory;
+import io.corduroy.client.engine.AsyncLoop;
 import io.corduroy.client.engine.ClientEngine;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.EngineCalls;
 import io.corduroy.client.engine.Failure;
-import io.corduroy.client.engine.Iteration;
 import io.corduroy.client.engine.Nothing;
 import io.corduroy.client.engine.routing.ConsumerTarget;
 import io.corduroy.client.engine.routing.NameSyntax;
 import io.corduroy.client.engine.routing.NameText;
-import io.corduroy.client.engine.routing.Names;
+import io.corduroy.client.engine.routing.NameTranslator;
 import io.corduroy.client.engine.xa.BranchCompletion;
 import io.corduroy.client.engine.xa.BranchRequests;
 import io.corduroy.client.engine.xa.XAOutcome;
@@ -54,7 +54,7 @@ class NonBlockingStepsTest extends BrokerFixture {
 
     @Test
     void bindsAConsumerQueueAndThenKnowsItAtOnce() throws Exception {
-        Names names = names();
+        NameTranslator names = names();
         DestinationName written = queue("Consumer.A.VirtualTopic.$,$");
 
         List<DestinationName> targets = ask((engine, reply) -> names.targetsOf(written, reply));
@@ -72,7 +72,7 @@ class NonBlockingStepsTest extends BrokerFixture {
 
     @Test
     void opensAConsumerAgainIfItsDestinationWasUnknown() throws Exception {
-        Names names = names();
+        NameTranslator names = names();
         this.<Integer>ask((engine, reply) -> engine.openDestination(queue("$"), true, reply));
         int sessionId = ((CorduroySession) client.session).id();
         List<Integer> prefetches = new ArrayList<>();
@@ -95,7 +95,7 @@ class NonBlockingStepsTest extends BrokerFixture {
 
     @Test
     void refusesInvalidNames() throws Exception {
-        Names names = names();
+        NameTranslator names = names();
         for (String name :
                 List.of("", "a".repeat(1_025), "a,".repeat(101), ",", "a?b=%", "a.>", "ActiveMQ.Statistics.Broker")) {
             assertThatThrownBy(() ->
@@ -148,7 +148,7 @@ class NonBlockingStepsTest extends BrokerFixture {
     void stepsThatFinishAtOnceDoNotGrowTheStack() {
         AtomicInteger ends = new AtomicInteger();
 
-        Iteration.forEach(Collections.nCopies(100_000, 0), (item, next) -> next.run(), ends::incrementAndGet);
+        AsyncLoop.forEach(Collections.nCopies(100_000, 0), (item, next) -> next.run(), ends::incrementAndGet);
 
         assertThat(ends).hasValue(1);
     }
@@ -178,9 +178,9 @@ class NonBlockingStepsTest extends BrokerFixture {
                 .code();
     }
 
-    private Names names() throws JMSException {
-        return ask((engine, reply) ->
-                reply.onDone(Names.interpreting(engine, NameSyntax.MIXED, ids::incrementAndGet, ids::incrementAndGet)));
+    private NameTranslator names() throws JMSException {
+        return ask((engine, reply) -> reply.onDone(
+                NameTranslator.interpreting(engine, NameSyntax.MIXED, ids::incrementAndGet, ids::incrementAndGet)));
     }
 
     private DestinationName queue(String name) {

@@ -23,7 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A server with three partitions, and the command line pointed at it. */
 @NullMarked
-@SuppressWarnings("NullAway.Init") public // set by JUnit
+@SuppressWarnings("NullAway.Init")
+public // set by JUnit
 abstract class TransferFixture {
     static Node node;
     public static String url;

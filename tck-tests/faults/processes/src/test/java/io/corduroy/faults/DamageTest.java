@@ -273,9 +273,9 @@ class DamageTest {
                 Storage storage = in == null ? root : root.directory(in.toString());
                 try (LogFile copy = storage.create(name)) {
                     copy.write(0, List.of(ByteBuffer.wrap(Files.readAllBytes(file))));
-                    copy.force();
+                    copy.fsync();
                 }
-                storage.forceDirectory();
+                storage.fsyncDirectory();
             }
         }
         return disk;

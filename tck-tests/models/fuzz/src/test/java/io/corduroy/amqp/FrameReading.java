@@ -14,7 +14,7 @@ public final class FrameReading {
     /** The payloads of the frames before the first malformed one. */
     @SuppressWarnings("NullAway") // reading does not use the link
     public static List<ByteBuffer> payloadsOf(List<ByteBuffer> input) {
-        Frames frames = new Frames(null);
+        AmqpFrameCodec frames = new AmqpFrameCodec(null);
         List<ByteBuffer> payloads = new ArrayList<>();
         try {
             for (ByteBuffer in : input) {

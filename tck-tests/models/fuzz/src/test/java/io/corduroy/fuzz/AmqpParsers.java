@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.corduroy.amqp.FrameReading;
 import io.corduroy.amqp.message.FromAmqp;
 import io.corduroy.amqp.message.ToAmqp;
-import io.corduroy.amqp.message.Values;
+import io.corduroy.amqp.message.ValueScanner;
 import io.corduroy.client.engine.Delivery;
 import io.corduroy.gateway.GrowingBuffer;
 import io.corduroy.gateway.InboundMessage;
@@ -143,7 +143,7 @@ final class AmqpParsers {
     private static ByteBuffer encode(Object... values) {
         GrowingBuffer out = new GrowingBuffer();
         for (Object value : values) {
-            out.add(Values.encode(CodecFactory.getEncoder(), value, 0));
+            out.add(ValueScanner.encode(CodecFactory.getEncoder(), value, 0));
         }
         return out.take();
     }

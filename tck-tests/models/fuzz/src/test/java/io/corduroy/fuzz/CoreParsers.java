@@ -9,13 +9,13 @@ import static io.corduroy.harness.CorePackets.sized;
 import static io.corduroy.harness.CorePackets.string;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.corduroy.artemis.message.Filters;
-import io.corduroy.artemis.message.Messages;
+import io.corduroy.artemis.message.CoreMessageConverter;
+import io.corduroy.artemis.message.FilterConverter;
+import io.corduroy.artemis.wire.CoreRequest;
+import io.corduroy.artemis.wire.CoreRequestReader;
+import io.corduroy.artemis.wire.CoreResponse;
+import io.corduroy.artemis.wire.CoreWireMessage;
 import io.corduroy.artemis.wire.PacketSplitter;
-import io.corduroy.artemis.wire.Request;
-import io.corduroy.artemis.wire.RequestReader;
-import io.corduroy.artemis.wire.Response;
-import io.corduroy.artemis.wire.WireMessage;
 import io.corduroy.client.engine.Delivery;
 import io.corduroy.gateway.InboundMessage;
 import io.corduroy.gateway.OutboundMessage;
@@ -54,7 +54,7 @@ final class CoreParsers {
         byte[] stream = join(CorePackets.greeting(), input);
         assertThat(split(Parsers.cut(stream))).isEqualTo(split(List.of(ByteBuffer.wrap(stream))));
         try {
-            return !(RequestReader.read(ByteBuffer.wrap(input)).request() instanceof Request.Send send)
+            return !(CoreRequestReader.read(ByteBuffer.wrap(input)).request() instanceof CoreRequest.Send send)
                     || message(send.message());
         } catch (MalformedFrameException e) {
             return false;
@@ -77,10 +77,10 @@ final class CoreParsers {
     }
 
     /** An accepted message must be deliverable, and keep its body, type and ID when it is forwarded. */
-    private static boolean message(WireMessage sent) throws JMSException {
+    private static boolean message(CoreWireMessage sent) throws JMSException {
         OutboundMessage converted;
         try {
-            converted = Messages.toGateway(sent, QUEUE, MAX_BYTES);
+            converted = CoreMessageConverter.toGateway(sent, QUEUE, MAX_BYTES);
         } catch (JMSException e) {
             return false;
         }
@@ -89,14 +89,15 @@ final class CoreParsers {
         head.validate();
         Delivery delivery = new Delivery(1, 1, 4, 1, 1, 1, 1, 1, 1, 0, 0, 0, 0, Origin.HERE, encoded);
         InboundMessage inbound = new InboundMessage(delivery, head, head.body(), QUEUE);
-        WireMessage delivered = Messages.toWire(inbound, 1, 4 * MAX_BYTES, true).message();
-        assertThat(new Response.Packet(SESSION, new Response.Deliver(0, 1, delivered))
+        CoreWireMessage delivered =
+                CoreMessageConverter.toWire(inbound, 1, 4 * MAX_BYTES, true).message();
+        assertThat(new CoreResponse.Packet(SESSION, new CoreResponse.Deliver(0, 1, delivered))
                         .encode()
                         .remaining())
                 .isGreaterThan(delivered.body().remaining());
         assertThat(delivered.type()).isEqualTo(sent.type());
         assertThat(delivered.id()).isEqualTo(sent.id());
-        OutboundMessage forwarded = Messages.toGateway(delivered, QUEUE, 4 * MAX_BYTES);
+        OutboundMessage forwarded = CoreMessageConverter.toGateway(delivered, QUEUE, 4 * MAX_BYTES);
         assertThat(EncodedMessage.of(MessageEncoder.encode(forwarded.fields)).body())
                 .isEqualTo(head.body());
         return true;
@@ -122,7 +123,7 @@ final class CoreParsers {
     }
 
     private static String roundTrip(String filter, boolean ofJms) {
-        return Filters.toFilter(Filters.toSelector(filter, ofJms), DURABLE, ofJms);
+        return FilterConverter.toFilter(FilterConverter.toSelector(filter, ofJms), DURABLE, ofJms);
     }
 
     /** Packets with and without their length. */

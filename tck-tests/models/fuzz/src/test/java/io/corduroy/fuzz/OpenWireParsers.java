@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.corduroy.client.engine.Delivery;
 import io.corduroy.gateway.InboundMessage;
 import io.corduroy.gateway.OutboundMessage;
-import io.corduroy.openwire.message.Messages;
+import io.corduroy.openwire.message.OpenWireMessageConverter;
 import io.corduroy.openwire.wire.Command;
-import io.corduroy.openwire.wire.Destination;
 import io.corduroy.openwire.wire.Id;
 import io.corduroy.openwire.wire.OpenWireCodec;
+import io.corduroy.openwire.wire.WireDestination;
 import io.corduroy.openwire.wire.WireMessage;
 import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.message.EncodedMessage;
@@ -53,7 +53,7 @@ final class OpenWireParsers {
     private static final int MAX_BYTES = 128 * 1024;
     private static final OpenWireCodec CODEC = new OpenWireCodec(MAX_BYTES);
     private static final OpenWireFormat CLASSIC = (OpenWireFormat) new OpenWireFormatFactory().createWireFormat();
-    private static final Destination QUEUE = new Destination(Destination.Kind.QUEUE, "q");
+    private static final WireDestination QUEUE = new WireDestination(WireDestination.Kind.QUEUE, "q");
 
     private OpenWireParsers() {}
 
@@ -66,7 +66,7 @@ final class OpenWireParsers {
                 return true;
             }
             sent = send.message();
-            stored = Messages.toGateway(sent, true, 1, MAX_BYTES);
+            stored = OpenWireMessageConverter.toGateway(sent, true, 1, MAX_BYTES);
         } catch (MalformedFrameException | JMSException e) {
             return false;
         }
@@ -74,7 +74,7 @@ final class OpenWireParsers {
         EncodedMessage head = EncodedMessage.of(encoded);
         head.validate();
         Delivery delivery = new Delivery(1, 1, 4, 1, 1, 1, 1, 1, 1, 0, 0, 0, 0, Origin.HERE, encoded);
-        WireMessage delivered = Messages.toWire(
+        WireMessage delivered = OpenWireMessageConverter.toWire(
                 new InboundMessage(delivery, head, head.body(), stored.destination), QUEUE, 1, 11 + input.length % 2);
         ByteBuffer frame =
                 CODEC.encodeToBuffer(new Command.MessageDispatch(new Id.ConsumerId("c", 1, 1), QUEUE, delivered));
@@ -85,7 +85,7 @@ final class OpenWireParsers {
         MessageDispatch read = (MessageDispatch) CLASSIC.unmarshal(new ByteSequence(prefixed));
         assertThat(read.getMessage().getMessageId())
                 .hasToString(sent.messageId().text());
-        assertThat(Messages.toGateway(delivered, true, 1, Integer.MAX_VALUE)
+        assertThat(OpenWireMessageConverter.toGateway(delivered, true, 1, Integer.MAX_VALUE)
                         .fields
                         .body())
                 .isEqualTo(stored.fields.body());

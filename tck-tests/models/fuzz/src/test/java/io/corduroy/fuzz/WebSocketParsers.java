@@ -3,7 +3,7 @@ package io.corduroy.fuzz;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.corduroy.gateway.websocket.Handshake;
+import io.corduroy.gateway.websocket.WebSocketHandshake;
 import io.corduroy.gateway.websocket.WebSocketInput;
 import io.corduroy.transport.codec.MalformedFrameException;
 import java.nio.ByteBuffer;
@@ -41,7 +41,7 @@ final class WebSocketParsers {
 
     /** The results must not depend on how the input is cut, and no text of the client may become a header. */
     static boolean input(byte[] input) {
-        Optional<Handshake.Response> response = respond(List.of(ByteBuffer.wrap(input)));
+        Optional<WebSocketHandshake.Response> response = respond(List.of(ByteBuffer.wrap(input)));
         assertThat(respond(Parsers.cut(input))).isEqualTo(response);
         response.ifPresent(sent ->
                 assertThat(UTF_8.decode(sent.bytes()).toString().lines()).hasSizeLessThanOrEqualTo(9));
@@ -49,12 +49,12 @@ final class WebSocketParsers {
         Stream whole = unmask(List.of(ByteBuffer.wrap(input.clone())));
         assertThat(unmask(Parsers.cut(input.clone()))).isEqualTo(whole);
         return !whole.events.contains(MALFORMED)
-                || response.filter(sent -> sent.status() == Handshake.Status.UPGRADED)
+                || response.filter(sent -> sent.status() == WebSocketHandshake.Status.UPGRADED)
                         .isPresent();
     }
 
-    private static Optional<Handshake.Response> respond(List<ByteBuffer> parts) {
-        Handshake handshake = new Handshake(List.of("https://shop.example"), Set.of("stomp"));
+    private static Optional<WebSocketHandshake.Response> respond(List<ByteBuffer> parts) {
+        WebSocketHandshake handshake = new WebSocketHandshake(List.of("https://shop.example"), Set.of("stomp"));
         return parts.stream().flatMap(part -> handshake.read(part).stream()).findFirst();
     }
 

@@ -4,7 +4,7 @@ import io.corduroy.broker.BrokerConfig;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSettings;
 import io.corduroy.protocol.InvalidArgumentException;
-import io.corduroy.protocol.ShareLayout;
+import io.corduroy.protocol.QueueLayout;
 import io.corduroy.simulation.node.NodeSettings;
 import io.corduroy.simulation.world.Chance;
 import io.corduroy.simulation.world.World;
@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /** Gives queues and topics explicit layouts in a third of the runs: up to five shares on any partitions, the home or not. */
 final class Layouts {
 
-    private static final int MAX_SHARES = 5;
+    private static final int MAX_QUEUE_PARTITIONS = 5;
     private static final int VARIANTS = 3;
 
     private Layouts() {}
@@ -27,7 +27,7 @@ final class Layouts {
         }
         List<List<Integer>> variants = Stream.generate(
                         () -> Stream.generate(() -> chance.between(1, settings.partitions()))
-                                .limit(chance.between(1, MAX_SHARES))
+                                .limit(chance.between(1, MAX_QUEUE_PARTITIONS))
                                 .toList())
                 .limit(VARIANTS)
                 .toList();
@@ -57,7 +57,7 @@ final class Layouts {
                     "partitions",
                     String.valueOf(count),
                     "layout",
-                    new ShareLayout(partitions.subList(0, count), count, "").text()));
+                    new QueueLayout(partitions.subList(0, count), count, "").text()));
         } catch (InvalidArgumentException e) {
             throw new IllegalStateException(e);
         }

@@ -17,7 +17,7 @@ final class LimitedQueue {
             return settings;
         }
         return settings.withDestinations(
-                name -> name.withShare(0).equals(Scenario.LIMITED),
+                name -> name.withQueuePartition(0).equals(Scenario.LIMITED),
                 Map.of("overflow", "block", "max-messages", chance.pick(List.of("1", "3", "10", "40"))));
     }
 }

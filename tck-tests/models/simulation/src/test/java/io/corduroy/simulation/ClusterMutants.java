@@ -1,6 +1,6 @@
 package io.corduroy.simulation;
 
-import io.corduroy.broker.Replication;
+import io.corduroy.broker.ReplicationStatus;
 import io.corduroy.log.PartitionLog;
 import io.corduroy.log.storage.LogFile;
 import io.corduroy.log.storage.Storage;
@@ -20,11 +20,11 @@ final class ClusterMutants {
     private ClusterMutants() {}
 
     /** What an engine hears of its log's replicas; as it should be, unless it is overridden. */
-    private static class Hearsay implements Replication {
-        final Replication right;
+    private static class Hearsay implements ReplicationStatus {
+        final ReplicationStatus right;
         final PartitionLog log;
 
-        Hearsay(Replication right, PartitionLog log) {
+        Hearsay(ReplicationStatus right, PartitionLog log) {
             this.right = right;
             this.log = log;
         }
@@ -50,10 +50,10 @@ final class ClusterMutants {
         }
     }
 
-    private static ClusterMutant hearing(BiFunction<Replication, PartitionLog, Replication> wrong) {
+    private static ClusterMutant hearing(BiFunction<ReplicationStatus, PartitionLog, ReplicationStatus> wrong) {
         return new ClusterMutant() {
             @Override
-            public Replication replication(Replication right, PartitionLog log) {
+            public ReplicationStatus replication(ReplicationStatus right, PartitionLog log) {
                 return wrong.apply(right, log);
             }
         };
@@ -63,7 +63,7 @@ final class ClusterMutants {
         return hearing((right, log) -> new Hearsay(right, log) {
             @Override
             public long commitPosition() {
-                return right.mayHandOut() ? log.forcedPosition() : right.commitPosition();
+                return right.mayHandOut() ? log.fsyncedPosition() : right.commitPosition();
             }
         });
     }
@@ -110,7 +110,7 @@ final class ClusterMutants {
                         response.epoch(),
                         true,
                         log.endPosition(),
-                        response.forcedPosition(),
+                        response.fsyncedPosition(),
                         response.tryEpoch(),
                         response.tryPosition(),
                         response.sentNs(),
@@ -126,7 +126,7 @@ final class ClusterMutants {
                         request.previousEpoch(),
                         request.batches(),
                         request.endPosition(),
-                        request.forcedPosition(),
+                        request.fsyncedPosition(),
                         request.sentNs())
                 : said);
     }

@@ -6,7 +6,7 @@ import io.corduroy.protocol.frame.ClientFrame.CloseConsumer;
 import io.corduroy.protocol.frame.ClientFrame.Command;
 import io.corduroy.protocol.frame.ClientFrame.Commit;
 import io.corduroy.protocol.frame.ClientFrame.Credit;
-import io.corduroy.protocol.frame.ClientFrame.FetchPiece;
+import io.corduroy.protocol.frame.ClientFrame.FetchChunk;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer;
 import io.corduroy.protocol.frame.ClientFrame.Release;
 import io.corduroy.protocol.frame.ClientFrame.Rollback;
@@ -57,7 +57,7 @@ final class CommandMutants {
                 timeToLiveMs,
                 delayMs,
                 s.groupId(),
-                s.pieces(),
+                s.chunks(),
                 s.message());
     }
 
@@ -83,14 +83,14 @@ final class CommandMutants {
                         s.sequence(),
                         s.destinationId(),
                         s.transaction(),
-                        s.persistent() && s.pieces() > 0,
+                        s.persistent() && s.chunks() > 0,
                         s.repeated(),
                         s.priority(),
                         s.timestampMs(),
                         s.timeToLiveMs(),
                         s.deliveryDelayMs(),
                         s.groupId(),
-                        s.pieces(),
+                        s.chunks(),
                         s.message()));
     }
 
@@ -164,8 +164,8 @@ final class CommandMutants {
 
     static Mutant mixesUpChunks() {
         return hearing(
-                FetchPiece.class,
-                f -> new FetchPiece(f.partition(), f.requestId(), f.consumerId(), f.lane(), f.sequence(), 0));
+                FetchChunk.class,
+                f -> new FetchChunk(f.partition(), f.requestId(), f.consumerId(), f.lane(), f.sequence(), 0));
     }
 
     /** A transaction's first send is visible at once, whatever comes of the rest. */

@@ -79,7 +79,7 @@ final class DiskMutants {
         @Override
         void fsync(LogFile file) {
             try {
-                file.force();
+                file.fsync();
             } catch (IOException e) {
                 return; // "try again with the next flush"
             }

@@ -87,7 +87,7 @@ final class Drain {
         // A coordinator that starts before the home of a deleted stream asks it again after 30 seconds.
         pause(before.groups().all().isEmpty() ? 12 : 32);
         List<Destination> lasting = before.destinations()
-                .select(each -> each.name().share() == 0
+                .select(each -> each.name().queuePartition() == 0
                         && each.owner() == 0
                         && !each.name().isOutbox());
         ScriptedConnection admin = connect("");
@@ -198,31 +198,31 @@ final class Drain {
         oldIds.add(id);
         CRC32C body = new CRC32C();
         body.update(got.message().duplicate());
-        IntStream.range(0, got.pieces())
+        IntStream.range(0, got.chunks())
                 .forEach(chunk -> body.update(this.<ByteBuffer>call(
                                 client,
-                                done -> client.engine.fetchPiece(1, got.lane(), got.sequence(), chunk, copying(done)))
+                                done -> client.engine.fetchChunk(1, got.lane(), got.sequence(), chunk, copying(done)))
                         .orElseThrow()));
         String text =
                 id + " count " + got.deliveryCount() + " from " + got.origin().destination() + " "
                         + got.origin().reason() + " sent " + got.timestampMs() + " body " + body.getValue();
         boolean pattern = TopicPattern.isWildcardTopic(name);
-        int share = pattern ? 0 : got.streamPartition();
-        long storedEnd = Optional.ofNullable(before.destination(name.withShare(share)))
+        int queuePartition = pattern ? 0 : got.streamPartition();
+        long storedEnd = Optional.ofNullable(before.destination(name.withQueuePartition(queuePartition)))
                 .map(each -> each.laneIfPresent(got.lane()))
                 .map(Lane::nextSequence)
                 .orElse(0L);
-        totals.add("large messages", Math.min(1, got.pieces()));
+        totals.add("large messages", Math.min(1, got.chunks()));
         totals.add("redelivered messages", got.deliveryCount() > 1 ? 1 : 0);
         if (got.offset() < storedEnd) {
             String kind = pattern
                     ? "messages of patterns"
                     : got.fromStream() ? "stream records" : got.origin().isElsewhere() ? "moved messages" : "messages";
-            note(kind, subject + share + "/" + got.lane(), got.offset() + " " + text);
+            note(kind, subject + queuePartition + "/" + got.lane(), got.offset() + " " + text);
         } else if (name.kind().isQueue() && got.origin().isElsewhere()) {
             note("messages moved afterwards", subject, text).sort(null); // their sources race
         } else {
-            note("delayed messages", subject + share + "/" + got.lane(), text);
+            note("delayed messages", subject + queuePartition + "/" + got.lane(), text);
         }
     }
 

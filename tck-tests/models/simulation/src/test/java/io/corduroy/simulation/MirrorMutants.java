@@ -73,7 +73,7 @@ final class MirrorMutants {
         @Override
         void fsync(LogFile file) throws IOException {
             if (!file.name().endsWith(".log")) {
-                file.force();
+                file.fsync();
             }
         }
     }

@@ -2,9 +2,9 @@ package io.corduroy.simulation;
 
 import io.corduroy.protocol.frame.ClientFrame.Command;
 import io.corduroy.protocol.frame.ClientFrame.Send;
-import io.corduroy.protocol.frame.ClientFrame.SendPiece;
+import io.corduroy.protocol.frame.ClientFrame.SendChunk;
 import io.corduroy.protocol.frame.ServerFrame;
-import io.corduroy.protocol.frame.ServerFrame.PieceConfirmed;
+import io.corduroy.protocol.frame.ServerFrame.ChunkConfirmed;
 import io.corduroy.protocol.frame.ServerFrame.SendConfirmed;
 import io.corduroy.protocol.frame.ServerFrame.SendRejected;
 import io.corduroy.simulation.node.Mutant;
@@ -38,10 +38,10 @@ final class RepetitionMutant implements Mutant {
                 sent.add(new Sent(s.partition(), s.producer(), s.sequence() + shiftOf(s.partition(), s.producer())));
             }
             partition.accept(shifted(s, shiftOf(s.partition(), s.producer())));
-        } else if (command instanceof SendPiece p) {
+        } else if (command instanceof SendChunk p) {
             long shift = shiftOf(p.partition(), p.producer());
-            partition.accept(new SendPiece(
-                    p.partition(), p.producer(), p.sequence() + shift, p.piece(), p.persistent(), p.bytes()));
+            partition.accept(new SendChunk(
+                    p.partition(), p.producer(), p.sequence() + shift, p.chunk(), p.persistent(), p.bytes()));
         } else {
             partition.accept(command);
         }
@@ -61,7 +61,7 @@ final class RepetitionMutant implements Mutant {
                 s.timeToLiveMs(),
                 s.deliveryDelayMs(),
                 s.groupId(),
-                s.pieces(),
+                s.chunks(),
                 s.message());
     }
 
@@ -72,8 +72,8 @@ final class RepetitionMutant implements Mutant {
                     new SendConfirmed(c.partition(), c.producer(), c.firstSequence() % STEP, c.lastSequence() % STEP));
         } else if (frame instanceof SendRejected r) {
             client.accept(new SendRejected(r.partition(), r.producer(), r.sequence() % STEP, r.code(), r.text()));
-        } else if (frame instanceof PieceConfirmed p) {
-            client.accept(new PieceConfirmed(p.partition(), p.producer(), p.sequence() % STEP, p.piece()));
+        } else if (frame instanceof ChunkConfirmed p) {
+            client.accept(new ChunkConfirmed(p.partition(), p.producer(), p.sequence() % STEP, p.chunk()));
         } else {
             client.accept(frame);
         }

@@ -41,7 +41,7 @@ final class ResponseMutants {
                 d.expirationMs(),
                 d.deliveryTimeMs(),
                 d.bodyBytes(),
-                d.pieces(),
+                d.chunks(),
                 d.origin(),
                 d.message());
     }

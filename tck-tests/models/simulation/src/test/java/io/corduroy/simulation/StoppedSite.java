@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.corduroy.broker.record.RecordWriter;
 import io.corduroy.broker.split.SplitLayouts;
 import io.corduroy.broker.state.PartitionState;
-import io.corduroy.broker.state.transaction.Prepared;
+import io.corduroy.broker.state.transaction.PreparedTransaction;
 import io.corduroy.broker.storage.RestoredLog;
 import io.corduroy.log.OpenedLog;
 import io.corduroy.log.PartitionLog;
@@ -120,7 +120,7 @@ final class StoppedSite {
         List<Function<RecordWriter, ByteBuffer>> records = new ArrayList<>();
         state.transactions()
                 .forEach(each -> Optional.ofNullable(each.prepared())
-                        .map(Prepared::branch)
+                        .map(PreparedTransaction::branch)
                         .ifPresent(
                                 branch -> records.add(write -> write.branchDecided(BranchState.COMMITTED, 0, branch))));
         state.preparations()

@@ -21,11 +21,11 @@ class WrongDisk implements Storage {
     }
 
     void fsync(LogFile file) throws IOException {
-        file.force();
+        file.fsync();
     }
 
     void fsyncDirectory(Storage directory) throws IOException {
-        directory.forceDirectory();
+        directory.fsyncDirectory();
     }
 
     int read(LogFile file, long offset, ByteBuffer target) throws IOException {
@@ -72,7 +72,7 @@ class WrongDisk implements Storage {
     }
 
     @Override
-    public void forceDirectory() throws IOException {
+    public void fsyncDirectory() throws IOException {
         fsyncDirectory(right);
     }
 
@@ -109,7 +109,7 @@ class WrongDisk implements Storage {
         }
 
         @Override
-        public void force() throws IOException {
+        public void fsync() throws IOException {
             WrongDisk.this.fsync(file);
         }
 

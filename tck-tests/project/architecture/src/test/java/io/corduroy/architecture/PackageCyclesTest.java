@@ -19,14 +19,14 @@ import io.corduroy.protocol.frame.Frame;
 class PackageCyclesTest {
 
     /**
-     * Released signatures fix one cycle: {@code Share.connect} names {@code Frame}, and frames name the value types of
+     * Released signatures fix one cycle: {@code Handle.connect} names {@code Frame}, and frames name the value types of
      * {@code io.corduroy.protocol}. Removing either direction would break the public API.
      */
     @ArchTest
     static final ArchRule packagesFormNoCycles = slices().matching("io.corduroy.(**)")
             .should()
             .beFreeOfCycles()
-            .ignoreDependency(EmbeddedNodes.Share.class, Frame.class);
+            .ignoreDependency(EmbeddedNodes.Handle.class, Frame.class);
 
     @ArchTest
     static void coversEveryShippedModule(JavaClasses classes) {

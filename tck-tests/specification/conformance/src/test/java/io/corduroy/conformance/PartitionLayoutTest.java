@@ -8,7 +8,7 @@ import io.corduroy.harness.Await;
 import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.ShareLayout;
+import io.corduroy.protocol.QueueLayout;
 import io.corduroy.protocol.stream.Streams;
 import jakarta.jms.Connection;
 import jakarta.jms.Destination;
@@ -207,11 +207,11 @@ class PartitionLayoutTest {
         Session sender = session();
         Topic events = sender.createTopic("events");
         MessageConsumer subscriber = session().createSharedDurableConsumer(events, "all");
-        run(AdminVerb.TOPIC_ALTER, "name=events partitions=" + ShareLayout.MAX_SHARES);
+        run(AdminVerb.TOPIC_ALTER, "name=events partitions=" + QueueLayout.MAX_QUEUE_PARTITIONS);
         Map<Integer, String> keys = new HashMap<>();
-        for (int i = 0; keys.size() < ShareLayout.MAX_SHARES; i++) {
+        for (int i = 0; keys.size() < QueueLayout.MAX_QUEUE_PARTITIONS; i++) {
             DestinationName name = new DestinationName(DestinationName.Kind.TOPIC, "events");
-            keys.put(ShareLayout.shareOfKey(name, "k" + i, ShareLayout.MAX_SHARES), "k" + i);
+            keys.put(QueueLayout.queuePartitionOfKey(name, "k" + i, QueueLayout.MAX_QUEUE_PARTITIONS), "k" + i);
         }
         Session transacted = session(Session.SESSION_TRANSACTED);
         MessageProducer producer = transacted.createProducer(events);
@@ -301,7 +301,7 @@ class PartitionLayoutTest {
             send(session, events, MESSAGES);
             for (Message message : receiveAll(consumer, MESSAGES)) {
                 assertThat(message.getIntProperty("JMS_CORDUROY_Partition"))
-                        .isEqualTo(ShareLayout.shareOfKey(
+                        .isEqualTo(QueueLayout.queuePartitionOfKey(
                                 new DestinationName(DestinationName.Kind.TOPIC, "events"),
                                 message.getStringProperty("JMSXGroupID"),
                                 count));

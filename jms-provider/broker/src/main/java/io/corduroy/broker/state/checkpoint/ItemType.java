@@ -26,9 +26,9 @@ import io.corduroy.broker.lane.LaneImage;
  * 13 DELAYED_SEND transaction, send index, due:z
  * 14 SCHEDULED    due:z position recordIndex recordBytes destination lane expiration:z subscriptionsBelow
  *                 sender (0, or 1 instance:8 8 clientId:s); in the order in which they will be delivered
- * 15 RESTING      subscription key until:z
+ * 15 DELAYED      subscription key until:z
  * 16 DEPARTED     number instance:8 8 clientId:s (a detached client that owns one of the following transactions)
- * 17 PREPARED     transaction decider others { partition }
+ * 17 PREPARED     transaction coordinator others { partition }
  * 18 DECISION     transaction instance:8 8 session number others { partition }
  * 19 DENIED       instance:8 8 session number; oldest first
  * 20 LARGE        producer sequence bodyBytes
@@ -115,7 +115,7 @@ import io.corduroy.broker.lane.LaneImage;
  *
  * <pre>
  * 91 SPLIT      as its record
- * 92 ELSEWHERE  id kind name:s [share] (a destination that the split gave to another partition)
+ * 92 ELSEWHERE  id kind name:s [queuePartition] (a destination that the split gave to another partition)
  * </pre>
  *
  * <p>From version 8, for a paged lane of a destination with {@code max-bytes}:
@@ -129,7 +129,7 @@ import io.corduroy.broker.lane.LaneImage;
  *
  * <pre>
  * 93 EPOCH          epoch, when it started:z, the position at which it started; oldest first
- * 94 DELETED_SOURCE id, the last position that may have one of its messages, kind name:s [share]
+ * 94 DELETED_SOURCE id, the last position that may have one of its messages, kind name:s [queuePartition]
  * </pre>
  */
 public final class ItemType {

@@ -102,8 +102,7 @@ public final class DeletedSources {
         return sources.isEmpty();
     }
 
-    public @Nullable
-    DestinationName nameOf(long id) {
+    public @Nullable DestinationName nameOf(long id) {
         Source source = sources.get(id);
         return source == null ? null : source.name;
     }

@@ -10,14 +10,13 @@ import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.broker.record.CompactionMark;
 import io.corduroy.broker.record.IdleSettings;
 import io.corduroy.broker.record.SettingOrigins;
-import io.corduroy.broker.state.client.Client;
-import io.corduroy.broker.state.message.Lanes;
+import io.corduroy.broker.state.client.ClientState;
 import io.corduroy.broker.tuning.Tuning;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSettings;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.OverflowPolicy;
-import io.corduroy.protocol.ShareLayout;
+import io.corduroy.protocol.QueueLayout;
 import io.corduroy.protocol.SubscriptionLimits;
 import io.corduroy.protocol.routing.VirtualQueue;
 import io.corduroy.protocol.stream.Streams;
@@ -36,7 +35,7 @@ public final class Destination implements LaneOwner {
     private final long owner;
     private final @Nullable Lane[] lanes = new Lane[LaneRange.LANES];
     public final SubscriptionTable table;
-    private final Traffic traffic = new Traffic();
+    private final DestinationCounters traffic = new DestinationCounters();
     private final LaneMemory laneMemory;
     private DestinationSettings settings;
     private SettingOrigins origins;
@@ -195,7 +194,7 @@ public final class Destination implements LaneOwner {
 
     /** Whether this entry only records the layout, because queue or stream partition 0 is on another log partition. */
     public boolean isOnlyLayoutOn(int partition) {
-        return hasLayout() && name.share() == 0 && !ShareLayout.startsOn(settings.layout(), partition);
+        return hasLayout() && name.queuePartition() == 0 && !QueueLayout.startsOn(settings.layout(), partition);
     }
 
     /** Whether this is the home of a topic that was gathered after its creation. */
@@ -204,7 +203,7 @@ public final class Destination implements LaneOwner {
     }
 
     /** Whether it {@link #hasMoved} while a client was attached. That client's sends here all began before the move. */
-    public boolean hasMovedDuring(Client client) {
+    public boolean hasMovedDuring(ClientState client) {
         return client.number() < firstClientAfterMove;
     }
 
@@ -249,8 +248,8 @@ public final class Destination implements LaneOwner {
     }
 
     /** What counts toward its limits. */
-    public Load backlog() {
-        return new Load(waitingCount() - discardingCount, Math.max(0, waitingBytes() - discardingBytes));
+    public MessageLoad backlog() {
+        return new MessageLoad(waitingCount() - discardingCount, Math.max(0, waitingBytes() - discardingBytes));
     }
 
     /** Number of unconsumed and delayed messages, each counted once however many subscriptions need it. */
@@ -415,7 +414,7 @@ public final class Destination implements LaneOwner {
     }
 
     /** Message counters since the leader took over. */
-    public Traffic traffic() {
+    public DestinationCounters traffic() {
         return traffic;
     }
 
@@ -494,7 +493,7 @@ public final class Destination implements LaneOwner {
 
     /** Whether any subscription, durable or not, needs a message in the durable log. */
     public boolean hasMessagesInLog() {
-        for (int number = 0; number < Lanes.FIRST_TRANSIENT; number++) {
+        for (int number = 0; number < LaneRange.FIRST_TRANSIENT; number++) {
             Lane lane = lanes[number];
             if (lane != null && lane.waitingCount() > 0) {
                 return true;
@@ -512,9 +511,11 @@ public final class Destination implements LaneOwner {
     public Lane lane(int number, long firstSequence) {
         Lane lane = lanes[number];
         if (lane == null) {
-            lane = number < Lanes.FIRST_TRANSIENT ? new Lane(laneMemory, this) : new Lane(laneMemory.withoutBound());
+            lane = number < LaneRange.FIRST_TRANSIENT
+                    ? new Lane(laneMemory, this)
+                    : new Lane(laneMemory.withoutBound());
             lane.skipTo(firstSequence, 0);
-            if (settings.retains() && number < Lanes.FIRST_TRANSIENT) {
+            if (settings.retains() && number < LaneRange.FIRST_TRANSIENT) {
                 lane.retain();
             }
             lane.countBytes(byteCounting());
@@ -533,7 +534,7 @@ public final class Destination implements LaneOwner {
 
     /** Visits the lanes whose messages are in the partition's log. */
     public void forEachLaneInLog(LaneVisitor visitor) {
-        for (int number = 0; number < Lanes.FIRST_TRANSIENT; number++) {
+        for (int number = 0; number < LaneRange.FIRST_TRANSIENT; number++) {
             Lane lane = lanes[number];
             if (lane != null) {
                 visitor.visit(number, lane);

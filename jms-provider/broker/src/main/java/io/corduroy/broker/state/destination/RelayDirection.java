@@ -1,7 +1,7 @@
 package io.corduroy.broker.state.destination;
 
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.ShareLayout;
+import io.corduroy.protocol.QueueLayout;
 import io.corduroy.protocol.SubscriptionSpec;
 import java.util.regex.Pattern;
 
@@ -31,7 +31,7 @@ public enum RelayDirection {
     public static boolean canRelay(Destination topic) {
         return topic.name().kind() == DestinationName.Kind.TOPIC
                 && !topic.settings().stream()
-                && ShareLayout.startsOn(topic.settings().layout(), ShareLayout.GATHERING_PARTITION);
+                && QueueLayout.startsOn(topic.settings().layout(), QueueLayout.GATHERING_PARTITION);
     }
 
     /** JMS has no shared subscription with noLocal, so no application has stored this one. */

@@ -1,9 +1,9 @@
 package io.corduroy.broker.state.destination;
 
 import io.corduroy.broker.collection.CountMap;
+import io.corduroy.broker.collection.MessageKey;
 import io.corduroy.broker.lane.LaneProgress;
-import io.corduroy.broker.state.client.Client;
-import io.corduroy.broker.state.message.Lanes;
+import io.corduroy.broker.state.client.ClientState;
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.LaneRange;
@@ -32,7 +32,7 @@ public final class Subscription {
     private final @Nullable LaneProgress[] lanes = new LaneProgress[LaneRange.LANES];
     /** Each count is tagged with its {@link #releaser}. */
     private final CountMap deliveryCounts = CountMap.tagged();
-    /** The end of the redelivery delay, by {@link #key}. */
+    /** The end of the redelivery delay, by {@link MessageKey}. */
     private final TreeMap<Long, Long> delayedUntilMs = new TreeMap<>();
 
     private @Nullable Watcher watcher;
@@ -53,7 +53,7 @@ public final class Subscription {
     public boolean startedLate;
 
     /** The delayed messages that were sent while it existed. */
-    public Load delayed = Load.NONE;
+    public MessageLoad delayed = MessageLoad.NONE;
 
     /** Notifies the subscription's dispatcher of possible work. */
     public interface Watcher {
@@ -88,7 +88,7 @@ public final class Subscription {
         this.subscriber = subscriber;
         this.boundQueue = VirtualQueue.boundBy(spec)
                 .filter(virtual -> selector == null
-                        && virtual.topic().equals(destination.name().withShare(0)))
+                        && virtual.topic().equals(destination.name().withQueuePartition(0)))
                 .map(VirtualQueue::queue)
                 .or(() -> Binding.of(destination.name().name(), spec.clientId(), spec.name())
                         .map(Binding::target))
@@ -108,7 +108,7 @@ public final class Subscription {
                 : Optional.of(new Binding(destination.name().name(), boundQueue.name()));
     }
 
-    /** Positive for those in the log, negative for volatile ones. */
+    /** Positive for those in the log, negative for transient ones. */
     public int id() {
         return id;
     }
@@ -162,7 +162,7 @@ public final class Subscription {
 
     /** Whether changes to this subscription's messages in a lane are logged. */
     public boolean isDurable(int lane) {
-        return isDurable() && !Lanes.isTransient(lane);
+        return isDurable() && lane < LaneRange.FIRST_TRANSIENT;
     }
 
     /** Whether it has lost its last consumer, and exists only until its dead letters have moved and its backlog is released. */
@@ -216,7 +216,7 @@ public final class Subscription {
     }
 
     /** Whether noLocal excludes this sender (3.1, 4.6: same connection, or same client identifier). */
-    public boolean isLocal(@Nullable Client sender) {
+    public boolean isLocal(@Nullable ClientState sender) {
         return sender != null && isLocal(sender.instance(), sender.clientId());
     }
 
@@ -230,7 +230,7 @@ public final class Subscription {
 
     /** Flags the possible deliveries of the previous epoch as redelivered. */
     public void onEpochStarted() {
-        for (int lane = 0; lane < Lanes.FIRST_TRANSIENT; lane++) {
+        for (int lane = 0; lane < LaneRange.FIRST_TRANSIENT; lane++) {
             LaneProgress progress = lanes[lane];
             if (progress != null) {
                 progress.onEpochStarted();
@@ -249,72 +249,56 @@ public final class Subscription {
 
     /** Number of counted failed deliveries of a pending message. */
     public int releasedCount(int lane, long sequence) {
-        return deliveryCounts.get(key(lane, sequence));
+        return deliveryCounts.get(MessageKey.of(lane, sequence));
     }
 
     /** Whether a message that was released and counted waits for its next delivery. */
     public boolean hasAvailableRedelivery() {
         return deliveryCounts.anyKey(key -> {
-            LaneProgress progress = lanes[laneOf(key)];
-            return progress != null && !progress.isTaken(sequenceOf(key));
+            LaneProgress progress = lanes[MessageKey.laneOf(key)];
+            return progress != null && !progress.isTaken(MessageKey.sequenceOf(key));
         });
     }
 
-    /** The {@link #key} of each message that has a {@link #releasedCount}. */
+    /** The {@link MessageKey} of each message that has a {@link #releasedCount}. */
     public long[] releasedKeys() {
         return deliveryCounts.sortedKeys();
     }
 
     /** The fingerprint of the session that last released a message with a {@link #releasedCount}; 0 if it is unknown. */
     public long releaser(int lane, long sequence) {
-        return deliveryCounts.tag(key(lane, sequence));
+        return deliveryCounts.tag(MessageKey.of(lane, sequence));
     }
 
     public void countRelease(int lane, long sequence, long releaser) {
-        long key = key(lane, sequence);
+        long key = MessageKey.of(lane, sequence);
         deliveryCounts.put(key, deliveryCounts.get(key) + 1);
         deliveryCounts.setTag(key, releaser);
     }
 
     public void forgetReleases(int lane, long sequence) {
-        deliveryCounts.put(key(lane, sequence), 0);
+        deliveryCounts.put(MessageKey.of(lane, sequence), 0);
     }
 
     public CountMap deliveryCounts() {
         return deliveryCounts;
     }
 
-    /** Packs a lane and a sequence into one number. */
-    public static long key(int lane, long sequence) {
-        return sequence << 5 | lane;
-    }
-
-    /** The lane of a {@link #key}. */
-    public static int laneOf(long key) {
-        return (int) (key & 31);
-    }
-
-    /** The sequence of a {@link #key}. */
-    public static long sequenceOf(long key) {
-        return key >>> 5;
-    }
-
     /** When a message's redelivery delay ends, possibly in the past; 0 if it has none. */
-    public long restsUntilMs(int lane, long sequence) {
-        return delayedUntilMs.getOrDefault(key(lane, sequence), 0L);
+    public long redeliveryDueMs(int lane, long sequence) {
+        return delayedUntilMs.getOrDefault(MessageKey.of(lane, sequence), 0L);
     }
 
     public void setRedeliveryDueMs(int lane, long sequence, long untilMs) {
         if (untilMs != 0) {
-            delayedUntilMs.put(key(lane, sequence), untilMs);
+            delayedUntilMs.put(MessageKey.of(lane, sequence), untilMs);
         } else if (!delayedUntilMs.isEmpty()) {
-            delayedUntilMs.remove(key(lane, sequence));
+            delayedUntilMs.remove(MessageKey.of(lane, sequence));
         }
     }
 
     /** The next higher key of a message that has a redelivery delay; null if there is none. */
-    public @Nullable
-    Long delayedRedeliveryAfter(long key) {
+    public @Nullable Long delayedRedeliveryAfter(long key) {
         return delayedUntilMs.higherKey(key);
     }
 
@@ -324,13 +308,13 @@ public final class Subscription {
 
     /** Receives messages that have a redelivery delay. */
     @FunctionalInterface
-    public interface RestVisitor {
-        /** A message, by its {@link #key}, and the end of its delay. */
+    public interface DelayedRedeliveryVisitor {
+        /** A message, by its {@link MessageKey}, and the end of its delay. */
         void visit(long key, long untilMs);
     }
 
     /** Visits the messages whose redelivery delay ends after the given time. */
-    public void forEachResting(long nowMs, RestVisitor visitor) {
+    public void forEachDelayedRedelivery(long nowMs, DelayedRedeliveryVisitor visitor) {
         delayedUntilMs.forEach((key, untilMs) -> {
             if (untilMs > nowMs) {
                 visitor.visit(key, untilMs);
@@ -369,7 +353,7 @@ public final class Subscription {
 
     /** Whether a persistent message may be flagged only by {@link #flagUpTo}. */
     public boolean hasFlaggedWithoutCount() {
-        for (int lane = 0; lane < Lanes.FIRST_TRANSIENT && isDurable(); lane++) {
+        for (int lane = 0; lane < LaneRange.FIRST_TRANSIENT && isDurable(); lane++) {
             LaneProgress progress = lanes[lane];
             long first = progress == null || progress.flaggedBelow() == 0 ? -1 : progress.nextPending(0);
             if (progress != null && first >= 0 && first < progress.flaggedBelow()) {
@@ -388,7 +372,7 @@ public final class Subscription {
     }
 
     public void markUnfiltered(int lane) {
-        if (lane < Lanes.FIRST_TRANSIENT) {
+        if (lane < LaneRange.FIRST_TRANSIENT) {
             unfiltered = true;
         } else {
             transientUnfiltered = true;
@@ -449,17 +433,17 @@ public final class Subscription {
     }
 
     /** The messages of its {@link #depth}, with their counted bytes. */
-    public Load pending() {
+    public MessageLoad pending() {
         long bytes = 0;
         for (LaneProgress progress : lanes) {
             bytes += progress == null ? 0 : progress.pendingBytes();
         }
-        return new Load(depth(), bytes);
+        return new MessageLoad(depth(), bytes);
     }
 
     /** The part of {@link #pending} that is not taken. */
-    public Load untaken() {
-        Load sum = Load.NONE;
+    public MessageLoad untaken() {
+        MessageLoad sum = MessageLoad.NONE;
         for (LaneProgress progress : lanes) {
             if (progress != null) {
                 sum = sum.plus(progress.pendingCount() - progress.takenCount(), progress.untakenBytes());
@@ -469,8 +453,8 @@ public final class Subscription {
     }
 
     /** The delayed messages that a topic's durable subscription is sure to get. */
-    public Load delayed() {
-        return isSelective() ? Load.NONE : delayed;
+    public MessageLoad delayed() {
+        return isSelective() ? MessageLoad.NONE : delayed;
     }
 
     /** Whether it takes only some of its topic's messages. */

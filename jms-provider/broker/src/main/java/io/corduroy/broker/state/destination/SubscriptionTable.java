@@ -62,8 +62,7 @@ public final class SubscriptionTable {
         bySelector = table;
     }
 
-    public @Nullable
-    SelectorTable<Subscription> bySelector() {
+    public @Nullable SelectorTable<Subscription> bySelector() {
         return bySelector;
     }
 

@@ -7,14 +7,14 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses which entry of a table is forgotten when a user's {@linkplain UserShares share} is used up. The largest user pays
+ * Chooses which entry of a table is forgotten when a user's {@linkplain UserQuotas share} is used up. The largest user pays
  * first, so that a flood displaces only its own entries.
  */
 public final class IdleEntries<K, V> {
     /** As Kafka's default {@code producer.id.expiration.ms}. */
     private static final long ABANDONED_MS = 86_400_000;
 
-    private final UserShares shares;
+    private final UserQuotas quotas;
     private final ToLongFunction<V> usedMs;
     private final long protectedMs;
 
@@ -22,8 +22,8 @@ public final class IdleEntries<K, V> {
     private final Map<Long, Map<K, V>> byOwner = new TreeMap<>();
 
     /** An entry is never chosen within {@code protectedMs} of its last use. */
-    public IdleEntries(UserShares shares, ToLongFunction<V> usedMs, long protectedMs) {
-        this.shares = shares;
+    public IdleEntries(UserQuotas quotas, ToLongFunction<V> usedMs, long protectedMs) {
+        this.quotas = quotas;
         this.usedMs = usedMs;
         this.protectedMs = protectedMs;
     }
@@ -45,12 +45,12 @@ public final class IdleEntries<K, V> {
      * only to a user that holds less than all others together.
      */
     public @Nullable V displacedBy(long requester, long nowMs) {
-        long ownBytes = shares.bytesOf(requester);
-        long smallerMs = ownBytes < shares.totalBytes() - ownBytes ? ABANDONED_MS : Long.MAX_VALUE;
+        long ownBytes = quotas.bytesOf(requester);
+        long smallerMs = ownBytes < quotas.totalBytes() - ownBytes ? ABANDONED_MS : Long.MAX_VALUE;
         V chosen = null;
         long mostBytes = 0;
         for (Map.Entry<Long, Map<K, V>> owned : byOwner.entrySet()) {
-            long bytes = shares.bytesOf(owned.getKey());
+            long bytes = quotas.bytesOf(owned.getKey());
             V oldest = owned.getValue().values().iterator().next();
             long idleMs = nowMs - usedMs.applyAsLong(oldest);
             if (bytes > mostBytes && idleMs >= (bytes >= ownBytes ? protectedMs : smallerMs)) {

@@ -21,9 +21,9 @@ final class PackedProducers {
     /** The least recently used comes first. */
     private final Map<ProducerRow.Key, ProducerRow> rows = new LinkedHashMap<>();
 
-    private final UserShares shares = new UserShares();
+    private final UserQuotas quotas = new UserQuotas();
     private final IdleEntries<ProducerRow.Key, ProducerRow> idle =
-            new IdleEntries<>(shares, row -> row.usedMs, ProducerStates.PROTECTED_MS);
+            new IdleEntries<>(quotas, row -> row.usedMs, ProducerStates.PROTECTED_MS);
     private final LongPredicate isInTransaction;
 
     PackedProducers(LongPredicate isInTransaction) {
@@ -41,7 +41,7 @@ final class PackedProducers {
     @Nullable
     RecentBatches get(DestinationName stream, BatchRecord batch) {
         ProducerRow row = rows.get(keyOf(stream, batch));
-        return row == null ? null : row.get(stream.share());
+        return row == null ? null : row.get(stream.queuePartition());
     }
 
     /** Whether the batch's producer may take more memory, if need be that of an idle one. */
@@ -52,14 +52,14 @@ final class PackedProducers {
     }
 
     private boolean fits(long owner, boolean isNew, BatchRecord batch) {
-        return shares.admits(owner, ProducerRow.FIXED_BYTES, isNew, batch.maxProducerBytes());
+        return quotas.admits(owner, ProducerRow.FIXED_BYTES, isNew, batch.maxProducerBytes());
     }
 
     void store(DestinationName stream, BatchRecord batch, RecentBatches state) {
         ProducerRow.Key key = keyOf(stream, batch);
         ProducerRow old = rows.get(key);
         ProducerRow row = old == null ? ProducerRow.empty(key, batch.owner(), state.usedMs()) : remove(old);
-        add(row.with(stream.share(), state));
+        add(row.with(stream.queuePartition(), state));
         for (int i = 0; i < FORGOTTEN_PER_BATCH && !fits(row.owner, old == null, batch); i++) {
             ProducerRow displaced = idle.displacedBy(row.owner, state.usedMs());
             if (displaced == null) {
@@ -83,7 +83,7 @@ final class PackedProducers {
     void onSplit(List<DestinationName> gone) {
         Map<Long, Set<Integer>> byStream = new HashMap<>();
         gone.forEach(each ->
-                byStream.computeIfAbsent(hashOf(each), first -> new HashSet<>()).add(each.share()));
+                byStream.computeIfAbsent(hashOf(each), first -> new HashSet<>()).add(each.queuePartition()));
         for (ProducerRow row : List.copyOf(rows.values())) {
             ProducerRow left = remove(row).without(byStream.getOrDefault(row.key.stream(), Set.of()));
             if (left != null) {
@@ -97,7 +97,7 @@ final class PackedProducers {
         List<ProducerRow> active = rows.values().stream()
                 .filter(row -> lastMs - row.usedMs < ProducerStates.PROTECTED_MS)
                 .toList();
-        UserShares used = new UserShares();
+        UserQuotas used = new UserQuotas();
         active.forEach(row -> used.add(row.owner, row.heapBytes()));
         return active.stream().anyMatch(row -> !used.admits(row.owner, ProducerRow.FIXED_BYTES, true, limitBytes));
     }
@@ -114,13 +114,13 @@ final class PackedProducers {
     void add(ProducerRow row) {
         rows.put(row.key, row);
         idle.add(row.owner, row.key, row);
-        shares.add(row.owner, row.heapBytes());
+        quotas.add(row.owner, row.heapBytes());
     }
 
     private ProducerRow remove(ProducerRow row) {
         rows.remove(row.key);
         idle.remove(row.owner, row.key);
-        shares.add(row.owner, -row.heapBytes());
+        quotas.add(row.owner, -row.heapBytes());
         return row;
     }
 
@@ -128,7 +128,7 @@ final class PackedProducers {
     void forEachIn(DestinationName stream, ObjLongConsumer<RecentBatches> visitor) {
         long hash = hashOf(stream);
         for (ProducerRow row : rows.values()) {
-            RecentBatches state = row.key.stream() == hash ? row.get(stream.share()) : null;
+            RecentBatches state = row.key.stream() == hash ? row.get(stream.queuePartition()) : null;
             if (state != null) {
                 visitor.accept(state, row.key.producerId());
             }

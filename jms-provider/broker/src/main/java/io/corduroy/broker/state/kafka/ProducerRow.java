@@ -99,10 +99,10 @@ public final class ProducerRow {
 
     /** This row without the entries of some stream partitions; null if none is left. */
     @Nullable
-    ProducerRow without(Set<Integer> shares) {
+    ProducerRow without(Set<Integer> quotas) {
         ByteBuffer left = ByteBuffer.allocate(entries.length);
         for (int at = 0; at < entries.length; at = next(at)) {
-            if (!shares.contains(Byte.toUnsignedInt(entries[at]))) {
+            if (!quotas.contains(Byte.toUnsignedInt(entries[at]))) {
                 left.put(entries, at, next(at) - at);
             }
         }

@@ -46,7 +46,7 @@ public final class ProducerStates {
     private final PackedProducers packed;
 
     /**
-     * {@code share} is an FNV-1a hash of the stream partition's name, which outlives its ID: a producer continues its
+     * {@code queuePartition} is an FNV-1a hash of the stream partition's name, which outlives its ID: a producer continues its
      * sequence when the stream is recreated. Only keys of the same producer can collide.
      */
     private record Key(long share, long producerId) {
@@ -55,7 +55,7 @@ public final class ProducerStates {
         }
 
         static long hashOf(DestinationName stream) {
-            return ProducerStates.hashOf(stream.name(), stream.share());
+            return ProducerStates.hashOf(stream.name(), stream.queuePartition());
         }
     }
 
@@ -148,8 +148,8 @@ public final class ProducerStates {
 
     /** Forgets the producers of stream partitions that went to other logs. They would keep new producers out. */
     public void onSplit(List<DestinationName> gone) {
-        Set<Long> shares = gone.stream().map(Key::hashOf).collect(Collectors.toSet());
-        states.keySet().removeIf(key -> shares.contains(key.share));
+        Set<Long> quotas = gone.stream().map(Key::hashOf).collect(Collectors.toSet());
+        states.keySet().removeIf(key -> quotas.contains(key.share));
         packed.onSplit(gone);
     }
 

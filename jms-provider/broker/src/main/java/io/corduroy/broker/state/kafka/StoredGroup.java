@@ -11,12 +11,12 @@ import java.nio.ByteBuffer;
  * What the log says about a consumer group.
  *
  * @param generation the last recorded one, without offsets
- * @param owner the user whose {@linkplain UserShares share} of the memory it takes; gives no rights
+ * @param owner the user whose {@linkplain UserQuotas share} of the memory it takes; gives no rights
  */
 public record StoredGroup(GroupView generation, long owner, PackedOffsets offsets) {
 
     public static StoredGroup empty(String name) {
-        return new StoredGroup(GroupView.empty(name), UserShares.ANONYMOUS, PackedOffsets.NONE);
+        return new StoredGroup(GroupView.empty(name), UserQuotas.ANONYMOUS, PackedOffsets.NONE);
     }
 
     public StoredGroup with(GroupView newGeneration) {

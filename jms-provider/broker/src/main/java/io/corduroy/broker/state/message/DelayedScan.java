@@ -1,5 +1,6 @@
 package io.corduroy.broker.state.message;
 
+import io.corduroy.broker.collection.MessageKey;
 import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.record.DelayedChange;
 import io.corduroy.broker.schedule.DelayedMessage;
@@ -55,7 +56,7 @@ public final class DelayedScan {
             Lane lane = Objects.requireNonNull(subscription.lane(number)).lane();
             return new Found(
                     new DelayedChange.Entry(number, 0, sequence),
-                    subscription.restsUntilMs(number, sequence),
+                    subscription.redeliveryDueMs(number, sequence),
                     lane.positionOf(sequence),
                     lane.recordIndexOf(sequence),
                     lane.expirationOf(sequence));
@@ -107,7 +108,7 @@ public final class DelayedScan {
     /** Advances past the message that {@link #peek} has just returned. */
     public void pass(Found found) {
         if (found.entry.isRedelivery()) {
-            passedKey = Subscription.key(found.lane(), found.entry.item());
+            passedKey = MessageKey.of(found.lane(), found.entry.item());
         } else {
             cursorOf(found.lane()).pass();
         }
@@ -118,9 +119,9 @@ public final class DelayedScan {
     }
 
     private @Nullable Found redeliveryOrSkip(long key) {
-        int lane = Subscription.laneOf(key);
-        if (Subscription.sequenceOf(key) < ends.sequences.get(lane)) {
-            return Found.of(subscription, lane, Subscription.sequenceOf(key));
+        int lane = MessageKey.laneOf(key);
+        if (MessageKey.sequenceOf(key) < ends.sequences.get(lane)) {
+            return Found.of(subscription, lane, MessageKey.sequenceOf(key));
         }
         passedKey = key;
         return null;
@@ -137,7 +138,7 @@ public final class DelayedScan {
             ended = true;
             return null;
         }
-        boolean early = Lanes.isTransient(next.lane())
+        boolean early = LaneStore.isTransient(next.lane())
                 ? next.ordinal() < ends.transientOrdinal
                 : next.ordinal() < ends.durableOrdinal;
         if (early && next.destination() == queue.id()) {
@@ -148,6 +149,6 @@ public final class DelayedScan {
     }
 
     private ScheduleCursor cursorOf(int lane) {
-        return Lanes.isTransient(lane) ? transients : durable;
+        return LaneStore.isTransient(lane) ? transients : durable;
     }
 }

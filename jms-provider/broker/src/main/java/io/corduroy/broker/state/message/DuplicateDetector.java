@@ -40,12 +40,12 @@ public final class DuplicateDetector {
         int most = destination.settings().duplicateIds();
         if (most == 0) {
             transientWindow.forget(destination.id());
-            if (!Lanes.isTransient(lane)) {
+            if (!LaneStore.isTransient(lane)) {
                 durable.forget(destination.id());
             }
             return true;
         }
-        if (!Lanes.isTransient(lane)) {
+        if (!LaneStore.isTransient(lane)) {
             return durable.add(destination.id(), id, most);
         }
         if (limit > 0) {
@@ -69,7 +69,7 @@ public final class DuplicateDetector {
     }
 
     boolean wouldGrow(Destination destination, int lane) {
-        return (Lanes.isTransient(lane) ? transientWindow : durable)
+        return (LaneStore.isTransient(lane) ? transientWindow : durable)
                 .wouldGrow(destination.id(), destination.settings().duplicateIds());
     }
 }

@@ -10,7 +10,7 @@ import io.corduroy.broker.record.MessageRecord;
 import io.corduroy.broker.record.RelocatedRecord;
 import io.corduroy.broker.record.Varints;
 import io.corduroy.broker.schedule.DelayedMessage;
-import io.corduroy.broker.state.client.Client;
+import io.corduroy.broker.state.client.ClientState;
 import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.broker.state.destination.StreamIndex;
 import io.corduroy.broker.state.destination.Subscription;
@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Appends messages to the lanes of their destination and its wildcard topics, and offers them to the subscriptions that want them. */
 public final class Enqueuer {
-    private final Lanes lanes;
+    private final LaneStore lanes;
     private final TopicRoutes routes;
     private final Tuning tuning;
     public final SelectorView view = new SelectorView().atLevel(ClusterLevel.L1);
@@ -63,7 +63,7 @@ public final class Enqueuer {
 
     private final MessageRecord reread = new MessageRecord();
 
-    Enqueuer(Lanes lanes, TopicRoutes routes, LongSupplier logId, Tuning tuning) {
+    Enqueuer(LaneStore lanes, TopicRoutes routes, LongSupplier logId, Tuning tuning) {
         this.lanes = lanes;
         this.routes = routes;
         this.logId = logId;
@@ -100,7 +100,7 @@ public final class Enqueuer {
             int index,
             int recordBytes,
             long expirationMs,
-            @Nullable Client sender) {
+            @Nullable ClientState sender) {
         // A server's own client commits a transaction to a topic only to relay messages, which must not go back.
         boolean relayed = sender != null && sender.instance().isInternal();
         enqueueLater(
@@ -150,8 +150,8 @@ public final class Enqueuer {
 
     /** Leaves out a forwarded message, because only the sweep shows its origin to selectors. */
     private @Nullable MessageRecord readIfAtHand(int lane, long position, int index) {
-        RecordBatch batch = Lanes.isTransient(lane) ? transientBatches.apply(position) : applying;
-        ByteBuffer copy = Lanes.isTransient(lane) || copiedHeaders == null
+        RecordBatch batch = LaneStore.isTransient(lane) ? transientBatches.apply(position) : applying;
+        ByteBuffer copy = LaneStore.isTransient(lane) || copiedHeaders == null
                 ? null
                 : copiedHeaders.get(RelocatedRecord.address(position, index));
         if (copy != null) {
@@ -211,7 +211,7 @@ public final class Enqueuer {
             int laneNumber,
             long position,
             int index,
-            @Nullable Client sender,
+            @Nullable ClientState sender,
             MessageRecord message) {
         int needers = destination.isQueue()
                 ? destination.subscriptions().size()
@@ -223,7 +223,7 @@ public final class Enqueuer {
         }
     }
 
-    private static Predicate<Subscription> addressees(@Nullable Client sender, MessageRecord message) {
+    private static Predicate<Subscription> addressees(@Nullable ClientState sender, MessageRecord message) {
         return each -> !each.isLocal(sender) && (each.isDurable() || !message.repeated());
     }
 
@@ -289,7 +289,7 @@ public final class Enqueuer {
     /** A wildcard topic may have groups once a topic that has them feeds it. That is replicated state, so only the durable log sets it. */
     private List<Destination> wildcardsEntered(Destination destination, int lane) {
         List<Destination> wildcards = routes.wildcardsOf(destination);
-        if (destination.hasHadGroups() && !Lanes.isTransient(lane)) {
+        if (destination.hasHadGroups() && !LaneStore.isTransient(lane)) {
             wildcards.forEach(Destination::onGroup);
         }
         return wildcards;

@@ -41,7 +41,7 @@ public final class LargeMessage {
     }
 
     /** Number of chunks. */
-    public int pieces() {
+    public int chunks() {
         return count;
     }
 

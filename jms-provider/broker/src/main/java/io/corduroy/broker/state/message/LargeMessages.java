@@ -24,7 +24,7 @@ public final class LargeMessages {
     /** The producer number under which the chunks of a copied dead letter wait for their message. */
     private static final long COPIER = Long.MAX_VALUE;
 
-    private final Liveness liveness;
+    private final LiveRecordCounter liveness;
     private final NumberMap<LargeMessage> openByProducer = new NumberMap<>();
     private final NumberMap<NumberMap<LargeMessage>> all = new NumberMap<>();
     // For look-ups only, never iterated.
@@ -54,7 +54,7 @@ public final class LargeMessages {
         }
     }
 
-    LargeMessages(Liveness liveness) {
+    LargeMessages(LiveRecordCounter liveness) {
         this.liveness = liveness;
     }
 
@@ -76,7 +76,7 @@ public final class LargeMessages {
             openByProducer.put(producer, open);
             put(open);
         }
-        if (open.sequence() != sequence || open.pieces() != chunk) {
+        if (open.sequence() != sequence || open.chunks() != chunk) {
             return false;
         }
         open.add(position, recordIndex, lengthBytes);
@@ -115,7 +115,7 @@ public final class LargeMessages {
     }
 
     private void forget(LargeMessage message) {
-        for (int i = 0; i < message.pieces(); i++) {
+        for (int i = 0; i < message.chunks(); i++) {
             liveness.removeLive(message.positionOf(i));
         }
         NumberMap<LargeMessage> ofProducer = all.get(message.producer());
@@ -144,9 +144,9 @@ public final class LargeMessages {
         if (chunks == 0) {
             return;
         }
-        if (open == null || open.sequence() != sequence || open.pieces() != chunks) {
+        if (open == null || open.sequence() != sequence || open.chunks() != chunks) {
             throw new IllegalStateException("send " + sequence + " of producer " + producer + " has " + chunks
-                    + " chunks, found " + (open == null || open.sequence() != sequence ? 0 : open.pieces()));
+                    + " chunks, found " + (open == null || open.sequence() != sequence ? 0 : open.chunks()));
         }
         openByProducer.remove(producer);
         open.open = false;
@@ -290,7 +290,7 @@ public final class LargeMessages {
         LargeMessage body = of(producer, sequence);
         if (body == null) {
             body = new LargeMessage(producer, sequence);
-            for (int i = 0; i < copied.pieces(); i++) {
+            for (int i = 0; i < copied.chunks(); i++) {
                 body.add(copied.positionOf(i), copied.recordIndexOf(i), 0);
                 liveness.addLive(copied.positionOf(i));
             }
@@ -338,7 +338,7 @@ public final class LargeMessages {
 
     public void forEachPosition(LongConsumer visitor) {
         forEach(message -> {
-            for (int i = 0; i < message.pieces(); i++) {
+            for (int i = 0; i < message.chunks(); i++) {
                 visitor.accept(message.positionOf(i));
             }
         });
@@ -348,12 +348,12 @@ public final class LargeMessages {
 
     public long positionOf(long producer, long sequence, int chunk) {
         LargeMessage message = of(producer, sequence);
-        return message == null || chunk >= message.pieces() ? Lane.NONE : message.positionOf(chunk);
+        return message == null || chunk >= message.chunks() ? Lane.NONE : message.positionOf(chunk);
     }
 
     public void relocate(long producer, long sequence, int chunk, long position, int recordIndex) {
         LargeMessage message = of(producer, sequence);
-        if (message == null || chunk >= message.pieces()) {
+        if (message == null || chunk >= message.chunks()) {
             return;
         }
         long old = message.positionOf(chunk);
@@ -387,7 +387,7 @@ public final class LargeMessages {
             if (message.open != (openByProducer.get(message.producer()) == message)
                     || message.open != message.references.isEmpty()) {
                 throw new IllegalStateException("send " + message.sequence() + " of producer " + message.producer()
-                        + " with " + message.pieces() + " chunks has " + message.references.size()
+                        + " with " + message.chunks() + " chunks has " + message.references.size()
                         + " references and is "
                         + (message.open ? "open" : "finished"));
             }

@@ -1,8 +1,8 @@
 package io.corduroy.broker.state.message;
 
+import io.corduroy.broker.record.BodyChunkRecord;
 import io.corduroy.broker.record.KafkaBatchRecord;
 import io.corduroy.broker.record.MessageRecord;
-import io.corduroy.broker.record.PieceRecord;
 import io.corduroy.broker.record.RecordType;
 import io.corduroy.broker.record.RelocatedRecord;
 import io.corduroy.log.PartitionLog;
@@ -58,9 +58,9 @@ public final class LostBodies {
         }
         MessageRecord message = new MessageRecord();
         message.read(batch.record(recordIndex), batch.baseTimestampMs());
-        if (message.pieces() > 0) {
+        if (message.chunks() > 0) {
             Send send = new Send(message.producer(), message.sequence());
-            orphans.add(new Orphan(entry, position, recordIndex, send, message.pieces()));
+            orphans.add(new Orphan(entry, position, recordIndex, send, message.chunks()));
             found.put(send, new TreeMap<>());
         }
     }
@@ -115,13 +115,13 @@ public final class LostBodies {
     private void noteIfWanted(RecordBatch batch, int index) {
         ByteBuffer record = batch.record(index);
         RelocatedRecord.skipHead(record);
-        if (record.hasRemaining() && record.get(record.position()) == RecordType.PIECE) {
-            PieceRecord chunk = new PieceRecord();
+        if (record.hasRemaining() && record.get(record.position()) == RecordType.CHUNK) {
+            BodyChunkRecord chunk = new BodyChunkRecord();
             chunk.read(record);
             TreeMap<Integer, Chunk> wanted = found.get(new Send(chunk.producer(), chunk.sequence()));
             if (wanted != null) {
                 wanted.put(
-                        chunk.piece(),
+                        chunk.chunk(),
                         new Chunk(batch.position(), index, chunk.bytes().remaining()));
             }
         }

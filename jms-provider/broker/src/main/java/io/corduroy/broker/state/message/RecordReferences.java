@@ -7,13 +7,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Counts the references to the records of one log. A reference to a large message also keeps its chunks. */
 public final class RecordReferences {
-    private final Liveness liveness;
+    private final LiveRecordCounter liveness;
     private final LargeMessages large;
     /** Null for the transient log, which is not traced. */
-    public @Nullable
-    RemovedEntries removed;
+    public @Nullable RemovedEntries removed;
 
-    RecordReferences(Liveness liveness) {
+    RecordReferences(LiveRecordCounter liveness) {
         this.liveness = liveness;
         this.large = new LargeMessages(liveness);
     }

@@ -5,6 +5,7 @@ import io.corduroy.broker.lane.ReplayCursor;
 import io.corduroy.broker.record.ReplayKind;
 import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.broker.state.destination.Subscription;
+import io.corduroy.protocol.LaneRange;
 import io.corduroy.selector.Selector;
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +35,7 @@ public final class Replay {
     }
 
     public @Nullable Selector selector() {
-        return Lanes.parsed(selectorText);
+        return LaneStore.parsed(selectorText);
     }
 
     /** How many messages it has replayed. */
@@ -58,7 +59,7 @@ public final class Replay {
 
     /** The unfinished lane of the highest priority, which dispatch needs first; -1 if there is none. */
     public int nextLane() {
-        int lane = Lanes.FIRST_TRANSIENT - 1;
+        int lane = LaneRange.FIRST_TRANSIENT - 1;
         while (lane >= 0 && !cursor(lane).isActive()) {
             lane--;
         }

@@ -56,7 +56,7 @@ public final class ResendDetector {
         long salt = saltOf(user);
         int producer = salted(producerOf(messageId), salt);
         DuplicateId id = salted(idOf(destination, messageId), salt);
-        return Lanes.isTransient(lane)
+        return LaneStore.isTransient(lane)
                 ? !durable.contains(producer, id) && transientWindow.add(producer, id, IDS_PER_PRODUCER)
                 : !limited || durable.add(producer, id, IDS_PER_PRODUCER);
     }

@@ -1,6 +1,6 @@
 package io.corduroy.broker.state.message;
 
-import io.corduroy.broker.state.client.Producer;
+import io.corduroy.broker.state.client.ProducerSequences;
 import io.corduroy.broker.state.destination.Subscription;
 import io.corduroy.broker.state.transaction.Transaction;
 
@@ -9,16 +9,16 @@ public interface StateListener {
     /** Ignores all events. */
     StateListener NOBODY = new StateListener() {
         @Override
-        public void onSendApplied(Producer producer, long sequence) {}
+        public void onSendApplied(ProducerSequences producer, long sequence) {}
 
         @Override
-        public void onPieceApplied(Producer producer, long sequence, int chunk) {}
+        public void onChunkApplied(ProducerSequences producer, long sequence, int chunk) {}
 
         @Override
         public void onCommitted(Transaction transaction) {}
 
         @Override
-        public void onResting(Subscription subscription, int lane, long sequence, long dueMs) {}
+        public void onRedeliveryDelayed(Subscription subscription, int lane, long sequence, long dueMs) {}
 
         @Override
         public boolean isHeld(Subscription subscription, int lane, long sequence) {
@@ -27,10 +27,10 @@ public interface StateListener {
     };
 
     /** A send was applied, possibly as a duplicate. */
-    void onSendApplied(Producer producer, long sequence);
+    void onSendApplied(ProducerSequences producer, long sequence);
 
     /** A large-message chunk was applied, possibly as a duplicate. */
-    void onPieceApplied(Producer producer, long sequence, int chunk);
+    void onChunkApplied(ProducerSequences producer, long sequence, int chunk);
 
     /** The durable part of a transaction has become visible. */
     void onCommitted(Transaction transaction);
@@ -39,7 +39,7 @@ public interface StateListener {
     default void onAborted(Transaction transaction) {}
 
     /** A released message has a redelivery delay. */
-    void onResting(Subscription subscription, int lane, long sequence, long dueMs);
+    void onRedeliveryDelayed(Subscription subscription, int lane, long sequence, long dueMs);
 
     /** Whether a consumer holds a delivery, so that it stays taken when its acknowledgment is undone. */
     boolean isHeld(Subscription subscription, int lane, long sequence);

@@ -68,15 +68,15 @@ public final class PromotedCut {
      *
      * @param rolledBack the prepared XA branches that the promotion ends; it keeps the others with their messages
      */
-    public static PromotedCut of(List<LogAtRest> site, Set<BranchId> rolledBack, long nowMs) throws IOException {
+    public static PromotedCut of(List<OfflineLog> site, Set<BranchId> rolledBack, long nowMs) throws IOException {
         List<Log> logs = new ArrayList<>();
-        for (LogAtRest log : site) {
-            logs.add(describe(log, new Outcomes(site), rolledBack, nowMs));
+        for (OfflineLog log : site) {
+            logs.add(describe(log, new DecidedOutcomes(site), rolledBack, nowMs));
         }
         return new PromotedCut(logs);
     }
 
-    private static Log describe(LogAtRest log, Outcomes outcomes, Set<BranchId> rolledBack, long nowMs)
+    private static Log describe(OfflineLog log, DecidedOutcomes outcomes, Set<BranchId> rolledBack, long nowMs)
             throws IOException {
         PartitionState state = log.state;
         long completeBelow = log.endPosition();
@@ -110,7 +110,7 @@ public final class PromotedCut {
     }
 
     /** Whether a site has the logs that were mirrored, and is not the promoted one. */
-    public boolean isOf(List<LogAtRest> site) {
+    public boolean isOf(List<OfflineLog> site) {
         return logs.stream()
                 .allMatch(log -> site.stream()
                         .anyMatch(each -> each.state.logId() == log.logId

@@ -5,14 +5,14 @@ import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.record.MessageRecord;
 import io.corduroy.broker.schedule.DelayedMessage;
-import io.corduroy.broker.state.Origins;
+import io.corduroy.broker.state.OriginResolver;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.broker.state.destination.Subscription;
-import io.corduroy.broker.state.message.Lanes;
 import io.corduroy.broker.state.transaction.Transaction;
 import io.corduroy.protocol.BranchId;
 import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.MessageIdentity;
 import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.routing.TopicPattern;
@@ -44,7 +44,7 @@ public final class StrandedMessages {
 
     /** A message in a log. */
     public static final class Found {
-        public final LogAtRest log;
+        public final OfflineLog log;
         public final Origin origin;
 
         /** Unlike that of the record, 0 for a dead letter. */
@@ -53,7 +53,7 @@ public final class StrandedMessages {
         private final long position;
         private final int index;
 
-        private Found(LogAtRest log, long position, int index, Origin origin, long expirationMs) {
+        private Found(OfflineLog log, long position, int index, Origin origin, long expirationMs) {
             this.log = log;
             this.position = position;
             this.index = index;
@@ -70,22 +70,22 @@ public final class StrandedMessages {
         }
     }
 
-    /** Where messages belong: a queue, a topic, or one partition of a stream, which is the name's share. */
+    /** Where messages belong: a queue, a topic, or one partition of a stream, which is the name's queue partition. */
     public record Target(DestinationName name, boolean isStream) {}
 
     private record Ranked(Found found, Stage stage, long timestampMs, long sequence) {}
 
     private final PromotedCut cut;
-    private final Outcomes outcomes;
+    private final DecidedOutcomes outcomes;
     private final Map<Target, Map<MessageIdentity, Ranked>> found =
             new TreeMap<>(Comparator.comparing(Target::name).thenComparing(Target::isStream));
     private final Set<BranchId> inDoubt = new LinkedHashSet<>();
 
     /** Searches the logs of a site, partition 1 first. */
-    public StrandedMessages(List<LogAtRest> site, PromotedCut cut) throws IOException {
+    public StrandedMessages(List<OfflineLog> site, PromotedCut cut) throws IOException {
         this.cut = cut;
-        outcomes = new Outcomes(site);
-        for (LogAtRest log : site) {
+        outcomes = new DecidedOutcomes(site);
+        for (OfflineLog log : site) {
             new Search(log).run();
         }
     }
@@ -111,13 +111,13 @@ public final class StrandedMessages {
     }
 
     private final class Search {
-        private final LogAtRest log;
+        private final OfflineLog log;
         private final PartitionState state;
         private final PromotedCut.Log mirrored;
         private final RangesByKey uncommitted;
         private final List<Transaction> committing;
 
-        Search(LogAtRest log) {
+        Search(OfflineLog log) {
             this.log = log;
             state = log.state;
             mirrored = cut.log(state.logId(), state.batchProducer());
@@ -130,7 +130,7 @@ public final class StrandedMessages {
             all.sort(Comparator.comparing(
                     each -> TopicPattern.isWildcardTopic(each.name()))); // a stream's own order counts
             for (Destination destination : all) {
-                for (int number = 0; number < Lanes.FIRST_TRANSIENT; number++) {
+                for (int number = 0; number < LaneRange.FIRST_TRANSIENT; number++) {
                     Lane lane = destination.laneIfPresent(number);
                     for (long s = lane == null ? -1 : lane.nextLive(0);
                             lane != null && s >= 0;
@@ -162,7 +162,8 @@ public final class StrandedMessages {
             Destination sentTo = isWildcard
                     ? Objects.requireNonNullElse(state.destination(message.destination()), destination)
                     : destination;
-            Origin origin = isWildcard ? Origin.HERE : new Origins(state).of(destination, lane, sequence, message);
+            Origin origin =
+                    isWildcard ? Origin.HERE : new OriginResolver(state).of(destination, lane, sequence, message);
             Found entry = new Found(log, position, index, origin, lane.expirationOf(sequence));
             if (destination.settings().stream()) {
                 add(targetOf(destination), Stage.ENQUEUED, entry, message);
@@ -241,8 +242,8 @@ public final class StrandedMessages {
     private static Target targetOf(Destination destination) {
         DestinationName name = destination.name();
         if (name.isOutbox()) {
-            return new Target(Origins.targetOfOutbox(destination), false);
+            return new Target(OriginResolver.targetOfOutbox(destination), false);
         }
-        return destination.settings().stream() ? new Target(name, true) : new Target(name.withShare(0), false);
+        return destination.settings().stream() ? new Target(name, true) : new Target(name.withQueuePartition(0), false);
     }
 }

@@ -1,6 +1,6 @@
 package io.corduroy.broker.state.selector;
 
-import io.corduroy.broker.state.destination.Subscription;
+import io.corduroy.broker.collection.MessageKey;
 import io.corduroy.protocol.message.PropertySearch;
 import io.corduroy.selector.Evaluation;
 import io.corduroy.selector.Selector;
@@ -46,9 +46,9 @@ public final class SelectorProgress {
             budget.charge(cost);
             return selector.matches(view) ? Verdict.MATCH : Verdict.NO_MATCH;
         }
-        if (evaluations == null || messageKey != Subscription.key(lane, sequence)) {
+        if (evaluations == null || messageKey != MessageKey.of(lane, sequence)) {
             evaluations = new HashMap<>();
-            messageKey = Subscription.key(lane, sequence);
+            messageKey = MessageKey.of(lane, sequence);
         }
         Started started = evaluations.computeIfAbsent(
                 selector, same -> new Started(new PropertySearch(selector.identifiers()), selector.begin()));

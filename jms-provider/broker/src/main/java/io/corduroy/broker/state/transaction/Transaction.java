@@ -1,6 +1,6 @@
 package io.corduroy.broker.state.transaction;
 
-import io.corduroy.broker.state.client.Client;
+import io.corduroy.broker.state.client.ClientState;
 import io.corduroy.broker.state.destination.Subscription;
 import io.corduroy.broker.state.duplicate.DuplicateId;
 import io.corduroy.broker.state.duplicate.SentId;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** An undecided transaction: its sends and acknowledgments, in order. */
 public final class Transaction {
     private final long id;
-    private final Client client;
+    private final ClientState client;
     private final int session;
     private final long number;
     private final Sends durableSends = new Sends();
@@ -27,7 +27,7 @@ public final class Transaction {
 
     private int indexedCount;
 
-    private @Nullable Prepared prepared;
+    private @Nullable PreparedTransaction prepared;
 
     /** Messages acknowledged in one subscription. */
     public record Acknowledgment(int subscription, List<LaneRange> ranges) {}
@@ -128,13 +128,12 @@ public final class Transaction {
             duplicateIds[send] = id;
         }
 
-        public @Nullable
-        DuplicateId duplicateId(int send) {
+        public @Nullable DuplicateId duplicateId(int send) {
             return send < duplicateIds.length ? duplicateIds[send] : null;
         }
     }
 
-    public Transaction(long id, Client client, int session, long number) {
+    public Transaction(long id, ClientState client, int session, long number) {
         this.id = id;
         this.client = client;
         this.session = session;
@@ -146,7 +145,7 @@ public final class Transaction {
         return id;
     }
 
-    public Client client() {
+    public ClientState client() {
         return client;
     }
 
@@ -165,11 +164,11 @@ public final class Transaction {
     }
 
     /** The coordinator and participants; null until the transaction is prepared. */
-    public @Nullable Prepared prepared() {
+    public @Nullable PreparedTransaction prepared() {
         return prepared;
     }
 
-    public void prepare(Prepared how) {
+    public void prepare(PreparedTransaction how) {
         prepared = how;
     }
 

@@ -6,7 +6,7 @@ import io.corduroy.broker.record.BatchRecord;
 import io.corduroy.broker.record.Varints;
 import io.corduroy.broker.state.checkpoint.ItemType;
 import io.corduroy.broker.state.checkpoint.ItemWriter;
-import io.corduroy.protocol.ShareLayout;
+import io.corduroy.protocol.QueueLayout;
 import io.corduroy.protocol.group.GroupOffset;
 import io.corduroy.protocol.group.GroupWriter;
 import java.nio.ByteBuffer;
@@ -70,7 +70,7 @@ class PackedStatePropertyTest {
         Map<Integer, RecentBatches> model = new TreeMap<>();
         ProducerRow row = ProducerRow.empty(new ProducerRow.Key(1, 2), 3, 4);
         for (int step = 0; step < 4_000; step++) {
-            int share = random.nextInt(ShareLayout.MAX_SHARES);
+            int share = random.nextInt(QueueLayout.MAX_QUEUE_PARTITIONS);
             RecentBatches old = model.get(share);
             assertThat(row.get(share)).isEqualTo(old);
             int sequence = old == null ? Integer.MAX_VALUE - 100_000 : old.nextSequence();

@@ -11,7 +11,7 @@ import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.StateReader;
 import io.corduroy.broker.state.checkpoint.ItemWriter;
 import io.corduroy.broker.state.kafka.ProducerStates;
-import io.corduroy.broker.state.message.Liveness;
+import io.corduroy.broker.state.message.LiveRecordCounter;
 import io.corduroy.log.LogConfig;
 import io.corduroy.log.PartitionLog;
 import io.corduroy.log.sim.SimulatedDisk;
@@ -40,7 +40,7 @@ class SplitStateTest {
     private final RecordWriter write = new RecordWriter();
 
     private static PartitionState empty() {
-        Liveness ignored = new Liveness() {
+        LiveRecordCounter ignored = new LiveRecordCounter() {
             @Override
             public void addLive(long batchPosition) {}
 
@@ -100,14 +100,14 @@ class SplitStateTest {
             for (int partition = 1; partition <= 3; partition++) {
                 PartitionState state = restored();
                 state.preview(write.destinationCreated(stream, 0, Map.of("stream", "true", "layout", "1,2@1")));
-                state.preview(
-                        write.destinationCreated(stream.withShare(1), 0, Map.of("stream", "true", "layout", "1,2@1")));
+                state.preview(write.destinationCreated(
+                        stream.withQueuePartition(1), 0, Map.of("stream", "true", "layout", "1,2@1")));
                 ProducerStates producers = state.batches().producers();
                 LongFunction<BatchRecord> batchOf =
                         id -> new BatchRecord(2, 1, id, 0, 0, 20, false, false, 0, packedBytes);
                 for (int id = 1; id <= 20; id++) {
                     producers.onStored(stream, batchOf.apply(id), id, 0);
-                    producers.onStored(stream.withShare(1), batchOf.apply(id), id, 0);
+                    producers.onStored(stream.withQueuePartition(1), batchOf.apply(id), id, 0);
                 }
                 producers.onStored(deleted, batchOf.apply(1), 5, 0);
 
@@ -116,7 +116,7 @@ class SplitStateTest {
                 assertThat(producers.hasRoomFor(deleted, batchOf.apply(21), 0)).isEqualTo(partition == 3);
                 assertThat(producers.offsetOf(deleted, batchOf.apply(1))).isEqualTo(5);
                 if (partition < 3) {
-                    assertThat(producers.offsetOf(stream.withShare(partition - 1), batchOf.apply(7)))
+                    assertThat(producers.offsetOf(stream.withQueuePartition(partition - 1), batchOf.apply(7)))
                             .isEqualTo(7);
                 }
             }
@@ -127,8 +127,8 @@ class SplitStateTest {
     private PartitionState withWideStream() {
         PartitionState state = restored();
         Map<String, String> settings = Map.of("stream", "true", "layout", "1,2,3,".repeat(19) + "1,2,3@1");
-        for (int share = 0; share < 60; share++) {
-            state.preview(write.destinationCreated(WIDE.withShare(share), 0, settings));
+        for (int queuePartition = 0; queuePartition < 60; queuePartition++) {
+            state.preview(write.destinationCreated(WIDE.withQueuePartition(queuePartition), 0, settings));
         }
         return state;
     }
@@ -141,22 +141,22 @@ class SplitStateTest {
     void kafkaProducersTakeNoRoomForStreamPartitionsOnOtherLogs() {
         PartitionState state = withWideStream();
         ProducerStates producers = state.batches().producers();
-        for (int share = 0; share < 60; share++) {
-            producers.onStored(WIDE.withShare(share), batchOf(100 + share, 90_000), 0, 0);
+        for (int queuePartition = 0; queuePartition < 60; queuePartition++) {
+            producers.onStored(WIDE.withQueuePartition(queuePartition), batchOf(100 + queuePartition, 90_000), 0, 0);
             for (int id = 1; id <= 30; id++) {
-                producers.onStored(WIDE.withShare(share), batchOf(id, 90_000), id, 0);
+                producers.onStored(WIDE.withQueuePartition(queuePartition), batchOf(id, 90_000), id, 0);
             }
         }
         assertThat(producers.hasRoomFor(WIDE, batchOf(99, 90_000), 0)).isTrue();
 
         state.preview(write.split(SECOND));
 
-        assertThat(producers.hasRoomFor(WIDE.withShare(1), batchOf(99, 30_000), 0))
+        assertThat(producers.hasRoomFor(WIDE.withQueuePartition(1), batchOf(99, 30_000), 0))
                 .isTrue();
         assertThat(producers.size()).isEqualTo(30 + 20);
-        for (int share = 0; share < 60; share++) {
-            assertThat(producers.offsetOf(WIDE.withShare(share), batchOf(7, 30_000)))
-                    .isEqualTo(share % 3 == 1 ? 7 : -1);
+        for (int queuePartition = 0; queuePartition < 60; queuePartition++) {
+            assertThat(producers.offsetOf(WIDE.withQueuePartition(queuePartition), batchOf(7, 30_000)))
+                    .isEqualTo(queuePartition % 3 == 1 ? 7 : -1);
         }
     }
 
@@ -182,26 +182,28 @@ class SplitStateTest {
 
     @Test
     void verificationNamesWhatIsMissingOrSurplus() {
-        Inventory plan = new Inventory(restored());
+        SplitInventory plan = new SplitInventory(restored());
 
-        assertThat(plan.firstDifference(HOME, new Inventory(after(HOME)))).isEmpty();
-        assertThat(plan.firstDifference(HOME, new Inventory(after(SECOND)))).hasValue(QUEUE.toString());
-        assertThat(plan.firstDifference(SECOND, new Inventory(after(HOME)))).hasValue(QUEUE.toString());
+        assertThat(plan.firstDifference(HOME, new SplitInventory(after(HOME)))).isEmpty();
+        assertThat(plan.firstDifference(HOME, new SplitInventory(after(SECOND))))
+                .hasValue(QUEUE.toString());
+        assertThat(plan.firstDifference(SECOND, new SplitInventory(after(HOME))))
+                .hasValue(QUEUE.toString());
     }
 
     @Test
     void aPromotedCutTellsTheLogsOfASplitApart() throws IOException {
         PartitionLog log = PartitionLog.open(new SimulatedDisk(1).storage(), LogConfig.transientLog())
                 .log();
-        List<LogAtRest> site = Stream.of(HOME, SECOND)
-                .map(each -> new LogAtRest(after(each), log, Optional.empty()))
+        List<OfflineLog> site = Stream.of(HOME, SECOND)
+                .map(each -> new OfflineLog(after(each), log, Optional.empty()))
                 .toList();
         long nowMs = 1_800_000_000_000L;
 
         PromotedCut cut = PromotedCut.of(site, Set.of(), nowMs);
 
         assertThat(cut.isOf(site)).isTrue();
-        for (LogAtRest each : site) {
+        for (OfflineLog each : site) {
             long next = each.state.batchProducer() + 1;
             assertThat(cut.log(7, next).nextProducer()).isEqualTo(next);
             each.state.preview(write.restored(nowMs));

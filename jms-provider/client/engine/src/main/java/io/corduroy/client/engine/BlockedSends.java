@@ -1,6 +1,6 @@
 package io.corduroy.client.engine;
 
-import io.corduroy.client.engine.Request.Repetition;
+import io.corduroy.client.engine.PendingRequest.Repetition;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.frame.ClientFrame.AwaitRoom;
 import io.corduroy.protocol.frame.ClientFrame.ExceedLimit;
@@ -16,11 +16,11 @@ final class BlockedSends {
     private static final Log LOG = Log.of(BlockedSends.class);
 
     private final PendingRequests requests;
-    private final Registry registry;
+    private final ResourceRegistry registry;
     private final EngineOutbox outbox;
     private boolean mayHaveBlocked;
 
-    BlockedSends(PendingRequests requests, Registry registry, EngineOutbox outbox) {
+    BlockedSends(PendingRequests requests, ResourceRegistry registry, EngineOutbox outbox) {
         this.requests = requests;
         this.registry = registry;
         this.outbox = outbox;
@@ -38,7 +38,7 @@ final class BlockedSends {
         }
         mayHaveBlocked = true;
         awaitRoom(session, producer);
-        Outgoing blocked = producer.blocked();
+        OutgoingSend blocked = producer.blocked();
         if (blocked != null && session.failsBlockedSends) {
             blocked.onFailed(Failure.refused(ErrorCode.RESOURCE_EXHAUSTED, frame.text()));
         }
@@ -58,13 +58,13 @@ final class BlockedSends {
     }
 
     private void awaitRoom(SessionState session, ProducerState producer) {
-        Outgoing blocked = producer.blocked();
+        OutgoingSend blocked = producer.blocked();
         int maxWaitMs = session.maxBlockMs;
         Runnable resume = () -> {
             producer.onRoomFor(blocked);
             pump(producer);
         };
-        requests.sendNow(new Request(
+        requests.sendNow(new PendingRequest(
                 producer.partition,
                 Repetition.PER_LINK,
                 id -> new AwaitRoom(producer.partition, id, producer.identity().number(), maxWaitMs),
@@ -90,7 +90,7 @@ final class BlockedSends {
             return false;
         }
         Runnable responded = producer.beginExcess(send.completion.onExceedingLimit());
-        requests.sendNow(Request.of(
+        requests.sendNow(PendingRequest.of(
                 partition,
                 Repetition.FAILS_WITH_LINK,
                 id -> new ExceedLimit(partition, id, producer.identity().number()),

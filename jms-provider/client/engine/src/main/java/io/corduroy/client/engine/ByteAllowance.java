@@ -1,15 +1,16 @@
 package io.corduroy.client.engine;
 
 /**
- * The bytes that one share's leader may still send. The leader enforces them, since only it knows the size of the next message.
- * Both sides count from the share's latest OpenConsumer.
+ * The bytes that one queue partition's leader may still send. The leader enforces them, since only it knows the size of
+ * the next message. Both sides count from the queue partition's latest OpenConsumer.
  *
- * <p>A share gets an equal part of what the buffer leaves of the prefetch bytes, and keeps it while others fill the buffer. A sole share's
- * leader may exceed the limit by one message. One of several announces the size instead, and gets more room: at most a full part, or else a
- * loan from {@link ByteGrants}. So the buffer stays below twice the prefetch bytes, plus one message.
+ * <p>A queue partition gets an equal part of what the buffer leaves of the prefetch bytes, and keeps it while others
+ * fill the buffer. A sole queue partition's leader may exceed the limit by one message. One of several announces the
+ * size instead, and gets more room: at most a full part, or else a loan from {@link ByteGrants}. So the buffer stays
+ * below twice the prefetch bytes, plus one message.
  *
- * <p>A sole share may start with fewer bytes, and then gets half of what the application has taken. So a consumer that is closed after one
- * message wastes little.
+ * <p>A sole queue partition may start with fewer bytes, and then gets half of what the application has taken. So a
+ * consumer that is closed after one message wastes little.
  */
 final class ByteAllowance {
     private final long prefetchBytes;
@@ -28,11 +29,11 @@ final class ByteAllowance {
     }
 
     /** Returns the first limit. */
-    long open(long bufferedBytes, int shares, long newFirstBytes) {
+    long open(long bufferedBytes, int queuePartitions, long newFirstBytes) {
         firstBytes = newFirstBytes;
         needed = 0;
         received = 0;
-        limit = partOf(bufferedBytes, shares);
+        limit = partOf(bufferedBytes, queuePartitions);
         return limit;
     }
 
@@ -49,14 +50,14 @@ final class ByteAllowance {
     }
 
     /** Whether {@link #renew} is worth a look at the buffer. */
-    boolean isLow(int shares) {
-        return needed > 0 || limit - received <= prefetchBytes / shares / 2;
+    boolean isLow(int queuePartitions) {
+        return needed > 0 || limit - received <= prefetchBytes / queuePartitions / 2;
     }
 
     /** Raises the limit if that is worth a frame, and returns whether it did. */
-    boolean renew(long bufferedBytes, int shares) {
-        long part = partOf(bufferedBytes, shares);
-        boolean answers = needed > 0 && !needsLoan(shares);
+    boolean renew(long bufferedBytes, int queuePartitions) {
+        long part = partOf(bufferedBytes, queuePartitions);
+        boolean answers = needed > 0 && !needsLoan(queuePartitions);
         boolean due =
                 hasRoom(bufferedBytes) && (answers || (needed == 0 && part > 0 && part >= 2 * (limit - received)));
         if (due) {
@@ -79,8 +80,8 @@ final class ByteAllowance {
         return needed;
     }
 
-    boolean needsLoan(int shares) {
-        return needed > prefetchBytes / shares;
+    boolean needsLoan(int queuePartitions) {
+        return needed > prefetchBytes / queuePartitions;
     }
 
     /** Whether a message waits at the leader for room, or may be on its way with a loan. */
@@ -103,9 +104,9 @@ final class ByteAllowance {
         lent = 0;
     }
 
-    private long partOf(long bufferedBytes, int shares) {
+    private long partOf(long bufferedBytes, int queuePartitions) {
         long earned = Math.max(firstBytes, (received - bufferedBytes) / 2);
-        long sizeBytes = shares > 1 ? prefetchBytes : Math.min(prefetchBytes, earned);
-        return (Math.max(0, sizeBytes - bufferedBytes) + shares - 1) / shares;
+        long sizeBytes = queuePartitions > 1 ? prefetchBytes : Math.min(prefetchBytes, earned);
+        return (Math.max(0, sizeBytes - bufferedBytes) + queuePartitions - 1) / queuePartitions;
     }
 }

@@ -1,6 +1,6 @@
 package io.corduroy.client.engine;
 
-import io.corduroy.client.engine.Request.Repetition;
+import io.corduroy.client.engine.PendingRequest.Repetition;
 import io.corduroy.protocol.BranchId;
 import io.corduroy.protocol.BranchState;
 import io.corduroy.protocol.ClientInstanceId;
@@ -37,11 +37,11 @@ import java.util.random.RandomGenerator;
 public final class ClientEngine extends ConnectionEngine {
 
     private final boolean internal;
-    private final Sessions sessions;
-    private final Sends sends;
+    private final SessionOpener sessions;
+    private final SendRouter sends;
     private final StreamConsumers streams;
-    private final Commits commits;
-    private final Branches branches;
+    private final LocalCommitter commits;
+    private final BranchSessions branches;
 
     /**
      * Creates an engine that does nothing before {@link #open}.
@@ -51,11 +51,12 @@ public final class ClientEngine extends ConnectionEngine {
     public ClientEngine(EngineConfig config, EngineOutbox outbox, RandomGenerator random) {
         super(config, outbox, random);
         internal = config.instance().isInternal();
-        sessions = new Sessions(outbox, requests, registry, opener, acknowledgments);
-        sends = new Sends(uplink, requests, registry, opener, config.instance().hashCode());
+        sessions = new SessionOpener(outbox, requests, registry, opener, acknowledgments);
+        sends = new SendRouter(
+                uplink, requests, registry, opener, config.instance().hashCode());
         streams = new StreamConsumers(registry, opener, consumers, outbox);
-        commits = new Commits(requests, registry, acknowledgments);
-        branches = new Branches(commits, registry, opener, acknowledgments);
+        commits = new LocalCommitter(requests, registry, acknowledgments);
+        branches = new BranchSessions(commits, registry, opener, acknowledgments);
     }
 
     /** The name prefix of an instance's temporary destinations. It resolves those of others but never creates them. */
@@ -77,7 +78,10 @@ public final class ClientEngine extends ConnectionEngine {
         start();
     }
 
-    /** Like {@link #taken}, and limits the prefetch. Granted credit stays. Without competitors, each share may exceed the limit by one. */
+    /**
+     * Like {@link #taken}, and limits the prefetch. Granted credit stays. Without competitors, each queue partition may
+     * exceed the limit by one.
+     */
     public void demand(int consumerId, int taken, int limit) {
         consumers.demand(consumerId, limit);
         if (limit > 0) {
@@ -101,7 +105,7 @@ public final class ClientEngine extends ConnectionEngine {
         if (!life.failsAtOnce(completion)) {
             consumers.demand(consumerId, 0);
             streams.reader(consumerId).ifPresent(offsets -> offsets.setSuspended(true));
-            credits.awaitSuspension(credits.suspend(registry.shares(consumerId)), completion);
+            credits.awaitSuspension(credits.suspend(registry.queuePartitions(consumerId)), completion);
         }
     }
 
@@ -234,11 +238,11 @@ public final class ClientEngine extends ConnectionEngine {
         }
     }
 
-    /** Resolves a queue again and creates its missing shares. */
-    public void openShares(DestinationName queue, Completion<Nothing> completion) {
+    /** Resolves a queue again and creates its missing queue partitions. */
+    public void openQueuePartitions(DestinationName queue, Completion<Nothing> completion) {
         if (!life.failsAtOnce(completion)) {
             // A server's client must not bring back a destination that has just been deleted.
-            opener.openShares(queue, !internal || TopicPattern.isWildcardTopic(queue), completion);
+            opener.openQueuePartitions(queue, !internal || TopicPattern.isWildcardTopic(queue), completion);
         }
     }
 
@@ -274,8 +278,8 @@ public final class ClientEngine extends ConnectionEngine {
     }
 
     /**
-     * Asks whether a share has room; see {@link ClientFrame.CheckRoom}. The session can wait in the line if it is a producer on
-     * that partition.
+     * Asks whether a queue partition has room; see {@link ClientFrame.CheckRoom}. The session can wait in the line if
+     * it is a producer on that partition.
      */
     public void checkRoom(int sessionId, Route.Target target, Completion<Nothing> completion) {
         if (!failsWithout(sessionId, completion)) {
@@ -326,7 +330,7 @@ public final class ClientEngine extends ConnectionEngine {
      *
      * @param completion completes when it is stored
      */
-    public void sendPiece(
+    public void sendChunk(
             int sessionId,
             int partition,
             long sequence,
@@ -336,7 +340,7 @@ public final class ClientEngine extends ConnectionEngine {
             Completion<Nothing> completion) {
         if (!failsWithout(sessionId, completion)) {
             sends.sendChunk(
-                    sessionId, new ClientFrame.SendPiece(partition, 0, sequence, chunk, persistent, bytes), completion);
+                    sessionId, new ClientFrame.SendChunk(partition, 0, sequence, chunk, persistent, bytes), completion);
         }
     }
 
@@ -407,7 +411,8 @@ public final class ClientEngine extends ConnectionEngine {
     public void acknowledge(
             int consumerId, boolean transacted, List<LaneRange> ranges, Completion<Nothing> completion) {
         if (!life.failsAtOnce(completion) && !streams.acknowledges(consumerId, completion)) {
-            acknowledgments.acknowledgeThrough(Acknowledgments.OWN_SESSION, consumerId, transacted, ranges, completion);
+            acknowledgments.acknowledgeThrough(
+                    AcknowledgmentBatcher.OWN_SESSION, consumerId, transacted, ranges, completion);
         }
     }
 
@@ -429,7 +434,11 @@ public final class ClientEngine extends ConnectionEngine {
      */
     public void release(int consumerId, boolean seen, List<LaneRange> ranges, Completion<Nothing> completion) {
         if (!life.failsAtOnce(completion) && !streams.releases(consumerId, seen, ranges, completion)) {
-            releases.release(consumerId, seen ? Releases.Reason.SEEN : Releases.Reason.UNWANTED, ranges, completion);
+            releases.release(
+                    consumerId,
+                    seen ? DeliveryReleaser.Reason.SEEN : DeliveryReleaser.Reason.UNWANTED,
+                    ranges,
+                    completion);
         }
     }
 
@@ -439,14 +448,14 @@ public final class ClientEngine extends ConnectionEngine {
      */
     public void deadLetter(int consumerId, List<LaneRange> ranges, Completion<Nothing> completion) {
         if (!life.failsAtOnce(completion) && !streams.acknowledges(consumerId, completion)) {
-            releases.release(consumerId, Releases.Reason.DEAD, ranges, completion);
+            releases.release(consumerId, DeliveryReleaser.Reason.DEAD, ranges, completion);
         }
     }
 
     /** Releases deliveries without counting them. Competitors get them even if they have received later ones. */
     public void decline(int consumerId, List<LaneRange> ranges, Completion<Nothing> completion) {
         if (!life.failsAtOnce(completion) && !streams.releases(consumerId, false, ranges, completion)) {
-            releases.release(consumerId, Releases.Reason.DECLINED, ranges, completion);
+            releases.release(consumerId, DeliveryReleaser.Reason.DECLINED, ranges, completion);
         }
     }
 
@@ -473,7 +482,7 @@ public final class ClientEngine extends ConnectionEngine {
     /** Releases a closed consumer's seen messages. They count as delivered, but are not delayed or dead-lettered. */
     public void releaseClosed(int consumerId, List<LaneRange> ranges, Completion<Nothing> completion) {
         if (!life.failsAtOnce(completion) && !streams.releases(consumerId, true, ranges, completion)) {
-            releases.release(consumerId, Releases.Reason.CLOSED, ranges, completion);
+            releases.release(consumerId, DeliveryReleaser.Reason.CLOSED, ranges, completion);
         }
     }
 
@@ -490,7 +499,7 @@ public final class ClientEngine extends ConnectionEngine {
     }
 
     /** Fetches one chunk of a large message that a consumer holds. */
-    public void fetchPiece(int consumerId, int lane, long sequence, int chunk, Completion<ByteBuffer> completion) {
+    public void fetchChunk(int consumerId, int lane, long sequence, int chunk, Completion<ByteBuffer> completion) {
         if (!life.failsAtOnce(completion)) {
             consumers.fetchChunk(consumerId, lane, sequence, chunk, completion);
         }
@@ -565,7 +574,7 @@ public final class ClientEngine extends ConnectionEngine {
                     work,
                     branch,
                     coordinator,
-                    onePhase ? Branches.Step.COMMIT : Branches.Step.PREPARE,
+                    onePhase ? BranchSessions.Step.COMMIT : BranchSessions.Step.PREPARE,
                     completion);
         }
     }
@@ -574,7 +583,7 @@ public final class ClientEngine extends ConnectionEngine {
     public void prepareBranchInPart(
             int sessionId, int work, BranchId branch, int coordinator, Completion<Nothing> completion) {
         if (!life.failsAtOnce(completion)) {
-            branches.prepare(sessionId, work, branch, coordinator, Branches.Step.PREPARE_IN_PART, completion);
+            branches.prepare(sessionId, work, branch, coordinator, BranchSessions.Step.PREPARE_IN_PART, completion);
         }
     }
 
@@ -635,7 +644,7 @@ public final class ClientEngine extends ConnectionEngine {
     /** Sends an encoded request to a group coordinator; not repeated. The response is valid during the completion. */
     public void groupCall(int partition, ByteBuffer request, Completion<ByteBuffer> completion) {
         if (!life.failsAtOnce(completion)) {
-            opener.submit(Request.expecting(
+            opener.submit(PendingRequest.expecting(
                     ServerFrame.GroupReply.class,
                     partition,
                     Repetition.NEVER,
@@ -654,7 +663,7 @@ public final class ClientEngine extends ConnectionEngine {
         if (life.failsAtOnce(completion)) {
             return;
         }
-        Request request = new Request(
+        PendingRequest request = new PendingRequest(
                 partition,
                 Repetition.NEVER,
                 id -> new ClientFrame.Admin(partition, id, verb, arguments),

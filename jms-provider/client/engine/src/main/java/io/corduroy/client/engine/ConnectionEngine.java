@@ -8,42 +8,42 @@ import java.util.random.RandomGenerator;
 /**
  * The I/O side of a {@link ClientEngine}: opens and closes the connection, handles link events, frames and timers, and
  * knows the cluster's partitions. It owns the components that frames reach, which share the open resources
- * ({@link Registry}) and the pending requests ({@link PendingRequests}). One thread at a time uses it.
+ * ({@link ResourceRegistry}) and the pending requests ({@link PendingRequests}). One thread at a time uses it.
  */
 public abstract sealed class ConnectionEngine permits ClientEngine {
 
     private static final int SHORTEST_FREEZE_MS = 1_000;
 
-    private final Links links;
+    private final NodeLinks links;
     private final FrameDispatcher reader;
-    final Uplink uplink;
+    final BootstrapLink uplink;
     final PendingRequests requests;
-    final Registry registry = new Registry();
+    final ResourceRegistry registry = new ResourceRegistry();
     final ConnectionLifecycle life;
     final ResourceOpener opener;
     final BlockedSends blockedSends;
-    final Subscriptions subscriptions;
-    final Credits credits;
-    final Acknowledgments acknowledgments;
-    final Releases releases;
-    final Consumers consumers;
+    final DurableSubscriptions subscriptions;
+    final CreditController credits;
+    final AcknowledgmentBatcher acknowledgments;
+    final DeliveryReleaser releases;
+    final ConsumerOpener consumers;
     private long lastTurnMs;
 
     ConnectionEngine(EngineConfig config, EngineOutbox outbox, RandomGenerator random) {
-        links = new Links(config, outbox);
-        uplink = new Uplink(config, links, random);
+        links = new NodeLinks(config, outbox);
+        uplink = new BootstrapLink(config, links, random);
         requests = new PendingRequests(uplink);
-        credits = new Credits(requests, registry, outbox);
+        credits = new CreditController(requests, registry, outbox);
         ConsumerCloser ends = new ConsumerCloser(outbox, requests, registry);
-        Interruptions interruptions = new Interruptions(outbox, registry);
-        Resumption resumption = new Resumption(requests, registry, credits, ends, interruptions, outbox);
+        InterruptionReporter interruptions = new InterruptionReporter(outbox, registry);
+        SessionResumer resumption = new SessionResumer(requests, registry, credits, ends, interruptions, outbox);
         life = new ConnectionLifecycle(outbox, uplink, requests, registry, resumption, interruptions);
         opener = new ResourceOpener(
                 ClientEngine.temporaryPrefix(config.instance()), uplink, requests, registry, resumption);
-        subscriptions = new Subscriptions(registry, opener);
-        acknowledgments = new Acknowledgments(outbox, registry, opener, credits);
-        releases = new Releases(outbox, registry, opener, credits, acknowledgments);
-        consumers = new Consumers(registry, opener, resumption, ends, subscriptions, credits, acknowledgments);
+        subscriptions = new DurableSubscriptions(registry, opener);
+        acknowledgments = new AcknowledgmentBatcher(outbox, registry, opener, credits);
+        releases = new DeliveryReleaser(outbox, registry, opener, credits, acknowledgments);
+        consumers = new ConsumerOpener(registry, opener, resumption, ends, subscriptions, credits, acknowledgments);
         opener.whenWidened(consumers::onWidened);
         opener.whenWidened(home -> outbox.onDestinationDeleted(home.name)); // sessions resolve their routes again
         blockedSends = new BlockedSends(requests, registry, outbox);
@@ -134,7 +134,9 @@ public abstract sealed class ConnectionEngine permits ClientEngine {
 
     /** Whether requests for a partition are held back until it is attached again. */
     public boolean hasUnsentRequests(int partition) {
-        return requests.findAttachment(partition).filter(Attachment::hasWaiting).isPresent();
+        return requests.findAttachment(partition)
+                .filter(PartitionAttachment::hasWaiting)
+                .isPresent();
     }
 
     // Links

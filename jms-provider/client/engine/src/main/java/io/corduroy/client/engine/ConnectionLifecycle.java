@@ -14,11 +14,11 @@ import java.util.Optional;
 final class ConnectionLifecycle {
 
     private final EngineOutbox outbox;
-    private final Uplink uplink;
+    private final BootstrapLink uplink;
     private final PendingRequests requests;
-    private final Registry registry;
-    private final Resumption resumption;
-    private final Interruptions interruptions;
+    private final ResourceRegistry registry;
+    private final SessionResumer resumption;
+    private final InterruptionReporter interruptions;
     private Optional<Completion<Nothing>> opening = Optional.empty();
     private Optional<String> formerClientId = Optional.empty();
     /** The last temporary rejection by a broker; a more useful error than an unreachable address. */
@@ -29,11 +29,11 @@ final class ConnectionLifecycle {
 
     ConnectionLifecycle(
             EngineOutbox outbox,
-            Uplink uplink,
+            BootstrapLink uplink,
             PendingRequests requests,
-            Registry registry,
-            Resumption resumption,
-            Interruptions interruptions) {
+            ResourceRegistry registry,
+            SessionResumer resumption,
+            InterruptionReporter interruptions) {
         this.outbox = outbox;
         this.uplink = uplink;
         this.requests = requests;
@@ -104,7 +104,7 @@ final class ConnectionLifecycle {
         requests.onLost(partitions);
         for (int partition : partitions) {
             requests.findAttachment(partition)
-                    .filter(attachment -> attachment.state() == Attachment.State.DETACHED)
+                    .filter(attachment -> attachment.state() == PartitionAttachment.State.DETACHED)
                     .ifPresent(resumption::attach);
         }
     }

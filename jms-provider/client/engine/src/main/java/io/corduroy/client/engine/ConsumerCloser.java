@@ -1,14 +1,14 @@
 package io.corduroy.client.engine;
 
-import io.corduroy.client.engine.Request.Repetition;
+import io.corduroy.client.engine.PendingRequest.Repetition;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.LaneRangeSet;
 import io.corduroy.protocol.frame.ClientFrame;
 import java.util.List;
 
-/** Closes consumers at the broker, on request or because a partition has closed one of their shares. */
-record ConsumerCloser(EngineOutbox outbox, PendingRequests requests, Registry registry) {
+/** Closes consumers at the broker, on request or because a partition has closed one of their queue partitions. */
+record ConsumerCloser(EngineOutbox outbox, PendingRequests requests, ResourceRegistry registry) {
 
     /**
      * Closes a consumer on one partition.
@@ -26,7 +26,7 @@ record ConsumerCloser(EngineOutbox outbox, PendingRequests requests, Registry re
             registry.onReleasing(consumer);
             registry.removeIfDone(consumer);
         };
-        requests.submit(Request.of(
+        requests.submit(PendingRequest.of(
                 consumer.partition(),
                 Repetition.REPEATED_UNLESS_EXPIRED,
                 id -> new ClientFrame.CloseConsumer(
@@ -43,19 +43,20 @@ record ConsumerCloser(EngineOutbox outbox, PendingRequests requests, Registry re
         onFailed(consumer, failure);
     }
 
-    /** Closes a consumer on all shares and reports the cause to the session. */
+    /** Closes a consumer on all queue partitions and reports the cause to the session. */
     void onFailed(ConsumerState consumer, Failure failure) {
         consumer.window.end();
         closeAll(consumer.id());
         outbox.onConsumerClosed(consumer.id(), failure);
     }
 
-    /** Closes a consumer on all open shares and releases its prefetched messages. */
+    /** Closes a consumer on all open queue partitions and releases its prefetched messages. */
     void closeAll(int consumerId) {
-        for (ConsumerState share : registry.shares(consumerId)) {
-            if (share.takesDeliveries()) {
-                List<LaneRange> unseen = ShareSequence.inLanes(outbox.drop(consumerId, share::isFromHere));
-                close(share, unseen, Completion.ignored());
+        for (ConsumerState queuePartition : registry.queuePartitions(consumerId)) {
+            if (queuePartition.takesDeliveries()) {
+                List<LaneRange> unseen =
+                        PartitionedSequence.inLanes(outbox.drop(consumerId, queuePartition::isFromHere));
+                close(queuePartition, unseen, Completion.ignored());
             }
         }
     }

@@ -11,13 +11,13 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * A consumer on one share: its credit, the messages its session holds, and its batched acknowledgments. A consumer of a
- * partitioned destination has one instance per share, all with the same {@link ReceiveWindow}.
+ * A consumer on one queue partition: its credit, the messages its session holds, and its batched acknowledgments. A
+ * consumer of a partitioned destination has one instance per queue partition, all with the same {@link ReceiveWindow}.
  *
- * <p>{@code granted} is the credit outstanding on this share. The credit and the buffered messages of all shares
- * together are kept at the window size. Messages that the application has taken do not count. Credit pauses while
- * several windows of acknowledgments are unconfirmed, so that a broker which delivers faster than it confirms cannot
- * run ahead without bound.
+ * <p>{@code granted} is the credit outstanding on this queue partition. The credit and the buffered messages of all
+ * queue partitions together are kept at the window size. Messages that the application has taken do not count. Credit
+ * pauses while several windows of acknowledgments are unconfirmed, so that a broker which delivers faster than it
+ * confirms cannot run ahead without bound.
  */
 final class ConsumerState {
 
@@ -100,7 +100,7 @@ final class ConsumerState {
         return spec.consumerId();
     }
 
-    /** Its number in frames: a partition sees one consumer for each share that it holds. */
+    /** Its number in frames: a partition sees one consumer for each queue partition that it holds. */
     int wireId() {
         return wireId;
     }
@@ -113,13 +113,13 @@ final class ConsumerState {
         return destination.partition;
     }
 
-    int share() {
-        return destination.share;
+    int queuePartition() {
+        return destination.queuePartition;
     }
 
-    /** Whether a delivery comes from this share. */
+    /** Whether a delivery comes from this queue partition. */
     boolean isFromHere(Delivery delivery) {
-        return ShareSequence.shareOf(delivery.sequence()) == share();
+        return PartitionedSequence.queuePartitionOf(delivery.sequence()) == queuePartition();
     }
 
     /**
@@ -146,7 +146,7 @@ final class ConsumerState {
 
     /** Whether a lane's delivery state is transient, and so lost with the epoch. */
     boolean isTransient(int lane) {
-        return lane >= LaneRange.FIRST_VOLATILE || !spec.subscription().kind().isDurable();
+        return lane >= LaneRange.FIRST_TRANSIENT || !spec.subscription().kind().isDurable();
     }
 
     /** Handles the broker's expiry of this client. Call it before {@link #onEpochChanged} if both apply. */
@@ -240,7 +240,7 @@ final class ConsumerState {
     }
 
     void onDelivered(Delivery delivery) {
-        long sequence = ShareSequence.inLane(delivery.sequence());
+        long sequence = PartitionedSequence.inLane(delivery.sequence());
         held.add(delivery.lane(), sequence);
         released.onDelivered(delivery.lane(), sequence);
         if (!reclaimed.isEmpty()) {
@@ -281,7 +281,7 @@ final class ConsumerState {
         return window.wants() || isBrowser();
     }
 
-    /** Marks that a browser has received all messages of this share. */
+    /** Marks that a browser has received all messages of this queue partition. */
     void onBrowsed() {
         browsed = true;
     }

@@ -26,7 +26,7 @@ import java.util.Optional;
  * @param expirationMs JMSExpiration, 0: never
  * @param deliveryTimeMs JMSDeliveryTime
  * @param bodyBytes length of the body of a large message; otherwise 0
- * @param pieces number of chunks of a large message; otherwise 0
+ * @param chunks number of chunks of a large message; otherwise 0
  * @param origin its original destination, if it was moved
  * @param message its bytes; they stay valid and do not change
  * @param sentLane see {@link ServerFrame.Deliver#sentLane}
@@ -48,7 +48,7 @@ public record Delivery(
         long expirationMs,
         long deliveryTimeMs,
         long bodyBytes,
-        int pieces,
+        int chunks,
         Origin origin,
         ByteBuffer message,
         int sentLane,
@@ -137,12 +137,12 @@ public record Delivery(
 
     /** The partition of the stream, from 0. */
     public int streamPartition() {
-        return ShareSequence.shareOf(sequence);
+        return PartitionedSequence.queuePartitionOf(sequence);
     }
 
     /** The offset in the stream partition. */
     public long offset() {
-        return ShareSequence.inLane(sequence);
+        return PartitionedSequence.inLane(sequence);
     }
 
     /**
@@ -163,7 +163,7 @@ public record Delivery(
 
     /** JMSDeliveryMode. */
     public boolean sentPersistent() {
-        return sentLane != ServerFrame.Deliver.SAME_LANE ? sentLane < LaneRange.FIRST_VOLATILE : persistent();
+        return sentLane != ServerFrame.Deliver.SAME_LANE ? sentLane < LaneRange.FIRST_TRANSIENT : persistent();
     }
 
     /** Approximate memory use while buffered. */
@@ -197,7 +197,8 @@ public record Delivery(
             boolean sameLane = each.lane == lane;
             boolean later = sameLane ? sequence < each.sequence : priority() > each.priority();
             if (each.partition != partition || each.streamPartition() != streamPartition()) {
-                later = priority() > each.priority(); // sequences of different partitions or shares are unrelated
+                later = priority()
+                        > each.priority(); // sequences of different partitions or queue partitions are unrelated
             } else if (sameLane && !later) {
                 behind = 0;
             }
@@ -230,6 +231,6 @@ public record Delivery(
 
     /** JMSDeliveryMode, except that all messages of a stream count as persistent. */
     public boolean persistent() {
-        return lane < LaneRange.FIRST_VOLATILE || lane >= LaneRange.FIRST_PERSISTENT_FOR_NOBODY;
+        return lane < LaneRange.FIRST_TRANSIENT || lane >= LaneRange.FIRST_PERSISTENT_FOR_NOBODY;
     }
 }

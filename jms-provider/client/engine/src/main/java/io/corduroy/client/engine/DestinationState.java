@@ -2,7 +2,7 @@ package io.corduroy.client.engine;
 
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSetting;
-import io.corduroy.protocol.ShareLayout;
+import io.corduroy.protocol.QueueLayout;
 import io.corduroy.protocol.routing.TopicPattern;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,8 +10,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The client's view of a destination on one log partition. The home entry has the layout and is usually share 0 too;
- * every other share has a separate entry.
+ * The client's view of a destination on one log partition. The home entry has the layout and is usually queue partition
+ * 0 too; every other queue partition has a separate entry.
  */
 final class DestinationState {
 
@@ -28,7 +28,7 @@ final class DestinationState {
     final DestinationName storedName;
 
     /** Its number in the layout. */
-    final int share;
+    final int queuePartition;
 
     private final DestinationState home;
     /** A temporary destination that is being created ahead of its use. */
@@ -44,9 +44,9 @@ final class DestinationState {
     /** Home entry only: the settings of a partitioned destination, otherwise empty. */
     private Map<String, String> settings = Map.of();
 
-    private @Nullable ShareLayout layout;
+    private @Nullable QueueLayout layout;
 
-    /** Home entry only: called when a stream gets more shares. */
+    /** Home entry only: called when a stream gets more queue partitions. */
     Runnable whenWidened = () -> {};
 
     private long turns;
@@ -59,17 +59,17 @@ final class DestinationState {
         this.storedName = name;
         this.partition = partition;
         this.create = create;
-        this.share = 0;
+        this.queuePartition = 0;
         this.home = this;
     }
 
-    /** Creates the entry of another share. */
-    DestinationState(DestinationState home, int share, ShareLayout layout) {
+    /** Creates the entry of another queue partition. */
+    DestinationState(DestinationState home, int queuePartition, QueueLayout layout) {
         this.name = home.name;
-        this.storedName = layout.nameOf(name, share);
-        this.partition = layout.partitionOf(share);
+        this.storedName = layout.nameOf(name, queuePartition);
+        this.partition = layout.partitionOf(queuePartition);
         this.create = home.create;
-        this.share = share;
+        this.queuePartition = queuePartition;
         this.home = home;
     }
 
@@ -78,16 +78,16 @@ final class DestinationState {
     }
 
     /** The layout as far as it is known. */
-    ShareLayout layout(int hashModulus) {
-        ShareLayout known = home.layout;
+    QueueLayout layout(int hashModulus) {
+        QueueLayout known = home.layout;
         if (known == null) {
-            known = ShareLayout.of(home.settings, home.partition, hashModulus);
+            known = QueueLayout.of(home.settings, home.partition, hashModulus);
             home.layout = known;
         }
         return known;
     }
 
-    /** Whether it can get more shares while it is in use. */
+    /** Whether it can get more queue partitions while it is in use. */
     boolean isStream() {
         return "true".equals(home.settings.get(DestinationSetting.STREAM.key()));
     }
@@ -103,7 +103,7 @@ final class DestinationState {
     }
 
     boolean isGathered() {
-        return ShareLayout.textIn(home.settings).equals(ShareLayout.OF_GATHERED.text());
+        return QueueLayout.textIn(home.settings).equals(QueueLayout.OF_GATHERED.text());
     }
 
     boolean isWildcard() {
@@ -114,12 +114,12 @@ final class DestinationState {
         return !home.settings.isEmpty() || isWildcard();
     }
 
-    /** Round-robin counter that balances sending sessions across the shares. */
+    /** Round-robin counter that balances sending sessions across the queue partitions. */
     long nextTurn() {
         return turns++;
     }
 
-    boolean isShareOf(DestinationState other) {
+    boolean isQueuePartitionOf(DestinationState other) {
         return home == other;
     }
 
@@ -128,12 +128,12 @@ final class DestinationState {
         state = state == State.OPEN ? State.CLOSED : state;
     }
 
-    /** The settings that a partition needs to create its share. */
-    Map<String, String> settingsForShare() {
+    /** The settings that a partition needs to create its queue partition. */
+    Map<String, String> settingsForQueuePartition() {
         return isHome() ? Map.of() : home.settings;
     }
 
-    /** A share is stale once its queue has been re-created. */
+    /** A queue partition is stale once its queue has been re-created. */
     boolean isOpen() {
         return state == State.OPEN && (isHome() || idOfHome == home.id);
     }

@@ -52,7 +52,7 @@ public interface EngineOutbox {
     /**
      * Drops buffered messages that the broker has revoked; the application must not see them.
      *
-     * @param which selects the messages: all, unless the consumer has several shares
+     * @param which selects the messages: all, unless the consumer has several queue partitions
      * @return the dropped messages
      */
     List<LaneRange> revoke(int consumerId, Predicate<Delivery> which);
@@ -68,7 +68,7 @@ public interface EngineOutbox {
      * Removes buffered messages so that idle consumers can have them. The implementation must call
      * {@link ClientEngine#wanted} or {@link ClientEngine#taken} when the application next waits for or takes a message.
      *
-     * @param which selects the messages: all, unless the consumer has several shares
+     * @param which selects the messages: all, unless the consumer has several queue partitions
      * @return the removed messages
      */
     List<LaneRange> recall(int consumerId, Predicate<Delivery> which);

@@ -4,14 +4,15 @@ import io.corduroy.protocol.frame.ClientFrame;
 import java.util.List;
 
 /**
- * Spreads a competing consumer's demand over its shares without exceeding it. A message beyond the demand would wait in this client,
- * and could not go to a competitor that has received a later one meanwhile.
+ * Spreads a competing consumer's demand over its queue partitions without exceeding it. A message beyond the demand
+ * would wait in this client, and could not go to a competitor that has received a later one meanwhile.
  *
- * <p>Each share gets an equal part, which may be 0. A share without credit <i>watches</i>: its leader announces a message instead of
- * sending it. That share then gets credit, which the others yield if there is no more.
+ * <p>Each queue partition gets an equal part, which may be 0. A queue partition without credit <i>watches</i>: its
+ * leader announces a message instead of sending it. That queue partition then gets credit, which the others yield if
+ * there is no more.
  */
-record ExactCredit(PendingRequests requests, Registry registry, ByteGrants bytes) {
-    /** What one share knows about its leader. A recall or a new link resets it. */
+record ExactCredit(PendingRequests requests, ResourceRegistry registry, ByteGrants bytes) {
+    /** What one queue partition knows about its leader. A recall or a new link resets it. */
     static final class Watch {
         private boolean armed;
         private boolean announced;
@@ -26,120 +27,135 @@ record ExactCredit(PendingRequests requests, Registry registry, ByteGrants bytes
         }
     }
 
-    /** Whether a share's credit comes from here. */
-    boolean serves(ConsumerState share) {
-        return share.window.exact
-                && share.window.isOfSeveral()
-                && share.state == ConsumerState.State.OPEN
-                && requests.isLive(share.partition());
+    /** Whether a queue partition's credit comes from here. */
+    boolean serves(ConsumerState queuePartition) {
+        return queuePartition.window.exact
+                && queuePartition.window.isOfSeveral()
+                && queuePartition.state == ConsumerState.State.OPEN
+                && requests.isLive(queuePartition.partition());
     }
 
     private List<ConsumerState> served(int consumerId) {
-        return registry.shares(consumerId).stream().filter(this::serves).toList();
+        return registry.queuePartitions(consumerId).stream()
+                .filter(this::serves)
+                .toList();
     }
 
     void grant(int consumerId) {
-        List<ConsumerState> shares = served(consumerId);
-        long room = shares.isEmpty() ? 0 : shares.get(0).window.room();
+        List<ConsumerState> queuePartitions = served(consumerId);
+        long room =
+                queuePartitions.isEmpty() ? 0 : queuePartitions.get(0).window.room();
         if (room <= 0) {
             return;
         }
-        ReceiveWindow window = shares.get(0).window;
-        long part = room / window.shares();
-        long free = room - shares.stream().mapToLong(ConsumerState::granted).sum();
+        ReceiveWindow window = queuePartitions.get(0).window;
+        long part = room / window.queuePartitions();
+        long free = room
+                - queuePartitions.stream().mapToLong(ConsumerState::granted).sum();
         boolean starves = false;
-        for (int i = 1, last = window.lastServed; i <= shares.size(); i++) {
-            int index = (last + i) % shares.size();
-            ConsumerState share = shares.get(index);
-            Watch watch = share.watch;
-            if (watch.yielding || share.granted() > part / 2) {
+        for (int i = 1, last = window.lastServed; i <= queuePartitions.size(); i++) {
+            int index = (last + i) % queuePartitions.size();
+            ConsumerState queuePartition = queuePartitions.get(index);
+            Watch watch = queuePartition.watch;
+            if (watch.yielding || queuePartition.granted() > part / 2) {
                 continue;
             }
-            long due = Math.min(free, Math.max(part, watch.announced ? 1 : 0) - share.granted());
+            long due = Math.min(free, Math.max(part, watch.announced ? 1 : 0) - queuePartition.granted());
             if (due > 0) {
                 window.lastServed = watch.announced ? index : window.lastServed;
                 free -= due;
-                share.onGranted(due);
-                send(share, due);
+                queuePartition.onGranted(due);
+                send(queuePartition, due);
             } else if (watch.announced) {
                 starves = true;
-            } else if (share.granted() == 0 && !watch.armed) {
-                send(share, 0);
+            } else if (queuePartition.granted() == 0 && !watch.armed) {
+                send(queuePartition, 0);
             }
         }
         if (starves) {
-            shares.stream()
-                    .filter(share -> share.granted() > part && !share.watch.yielding && !share.bytes.isAwaited())
+            queuePartitions.stream()
+                    .filter(queuePartition -> queuePartition.granted() > part
+                            && !queuePartition.watch.yielding
+                            && !queuePartition.bytes.isAwaited())
                     .forEach(this::reclaim);
         }
     }
 
-    private void send(ConsumerState share, long credit) {
-        share.window.exchanges++;
-        share.watch.armed = credit == 0;
-        share.watch.announced = false;
-        share.watch.awaited = false;
-        requests.uplink.send(new ClientFrame.Credit(share.partition(), share.wireId(), (int) credit));
+    private void send(ConsumerState queuePartition, long credit) {
+        queuePartition.window.exchanges++;
+        queuePartition.watch.armed = credit == 0;
+        queuePartition.watch.announced = false;
+        queuePartition.watch.awaited = false;
+        requests.uplink.send(new ClientFrame.Credit(queuePartition.partition(), queuePartition.wireId(), (int) credit));
     }
 
-    private void reclaim(ConsumerState share) {
-        Watch watch = share.watch;
+    private void reclaim(ConsumerState queuePartition) {
+        Watch watch = queuePartition.watch;
         watch.yielding = true;
-        send(share, 0);
-        drain(share, () -> {
-            if (share.watch == watch) {
+        send(queuePartition, 0);
+        drain(queuePartition, () -> {
+            if (queuePartition.watch == watch) {
                 watch.yielding = false;
-                if (share.bytes.isAwaited() && share.granted() > 0) {
+                if (queuePartition.bytes.isAwaited() && queuePartition.granted() > 0) {
                     send(
-                            share,
-                            share.granted()); // it has a message; else credit and loan could miss each other for ever
+                            queuePartition,
+                            queuePartition
+                                    .granted()); // it has a message; else credit and loan could miss each other for
+                    // ever
                 } else {
-                    share.onGranted(-share.granted());
+                    queuePartition.onGranted(-queuePartition.granted());
                 }
-                grant(share.id());
+                grant(queuePartition.id());
             }
-            declineUnserved(share.id());
-            bytes.grant(share);
+            declineUnserved(queuePartition.id());
+            bytes.grant(queuePartition);
         });
     }
 
-    void onAnnounced(ConsumerState share) {
-        share.window.exchanges++;
-        if (serves(share) && (share.watch.armed || share.granted() == 0)) {
-            share.watch.armed = false;
-            share.watch.announced = true;
-            share.watch.awaited = true;
-            grant(share.id());
-            declineUnserved(share.id());
+    void onAnnounced(ConsumerState queuePartition) {
+        queuePartition.window.exchanges++;
+        if (serves(queuePartition) && (queuePartition.watch.armed || queuePartition.granted() == 0)) {
+            queuePartition.watch.armed = false;
+            queuePartition.watch.announced = true;
+            queuePartition.watch.awaited = true;
+            grant(queuePartition.id());
+            declineUnserved(queuePartition.id());
         }
     }
 
-    /** A drain tells a leader to turn to the next consumer. Credit that another share is yielding is worth the wait. */
+    /**
+     * A drain tells a leader to turn to the next consumer. Credit that another queue partition is yielding is worth the
+     * wait.
+     */
     private void declineUnserved(int consumerId) {
-        List<ConsumerState> shares = served(consumerId);
-        boolean expectsCredit = shares.stream().anyMatch(share -> share.watch.yielding);
-        for (ConsumerState share : shares) {
-            if (share.watch.awaited && !expectsCredit) {
-                share.watch.awaited = false;
-                drain(share, () -> {});
+        List<ConsumerState> queuePartitions = served(consumerId);
+        boolean expectsCredit = queuePartitions.stream().anyMatch(queuePartition -> queuePartition.watch.yielding);
+        for (ConsumerState queuePartition : queuePartitions) {
+            if (queuePartition.watch.awaited && !expectsCredit) {
+                queuePartition.watch.awaited = false;
+                drain(queuePartition, () -> {});
             }
         }
     }
 
-    private void drain(ConsumerState share, Runnable then) {
-        requests.submit(Request.of(
-                share.partition(),
-                Request.Repetition.PER_LINK,
-                id -> new ClientFrame.Drain(share.partition(), id, share.wireId()),
+    private void drain(ConsumerState queuePartition, Runnable then) {
+        requests.submit(PendingRequest.of(
+                queuePartition.partition(),
+                PendingRequest.Repetition.PER_LINK,
+                id -> new ClientFrame.Drain(queuePartition.partition(), id, queuePartition.wireId()),
                 Completion.of(done -> then.run(), lost -> {})));
     }
 
-    /** Whether a message may be available although every share has responded to a drain that began at this count of exchanges. */
+    /**
+     * Whether a message may be available although every queue partition has responded to a drain that began at this
+     * count of exchanges.
+     */
     boolean mayHaveMore(ReceiveWindow window, int consumerId, long exchanges) {
         return window.exact
                 && window.room() > 0
                 && (window.exchanges != exchanges
                         || served(consumerId).stream()
-                                .anyMatch(share -> share.watch.announced || share.watch.yielding));
+                                .anyMatch(queuePartition ->
+                                        queuePartition.watch.announced || queuePartition.watch.yielding));
     }
 }

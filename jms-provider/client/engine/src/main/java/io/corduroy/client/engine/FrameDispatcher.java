@@ -14,10 +14,10 @@ final class FrameDispatcher implements ServerFrame.Handler {
 
     private final ConnectionLifecycle life;
     private final PendingRequests requests;
-    private final Registry registry;
+    private final ResourceRegistry registry;
     private final BlockedSends blocked;
-    private final Credits credits;
-    private final Releases releases;
+    private final CreditController credits;
+    private final DeliveryReleaser releases;
     private final ConsumerCloser ends;
     private final EngineOutbox outbox;
     private long nowMs;
@@ -25,10 +25,10 @@ final class FrameDispatcher implements ServerFrame.Handler {
     FrameDispatcher(
             ConnectionLifecycle life,
             PendingRequests requests,
-            Registry registry,
+            ResourceRegistry registry,
             BlockedSends blocked,
-            Credits credits,
-            Releases releases,
+            CreditController credits,
+            DeliveryReleaser releases,
             ConsumerCloser ends,
             EngineOutbox outbox) {
         this.life = life;
@@ -138,7 +138,7 @@ final class FrameDispatcher implements ServerFrame.Handler {
     }
 
     @Override
-    public void onPieceConfirmed(ServerFrame.PieceConfirmed frame) {
+    public void onChunkConfirmed(ServerFrame.ChunkConfirmed frame) {
         registry.producer(frame.partition(), frame.producer()).ifPresent(producer -> {
             producer.onConfirmed(frame);
             blocked.pump(producer);
@@ -162,7 +162,7 @@ final class FrameDispatcher implements ServerFrame.Handler {
                 frame.partition(),
                 consumer.id(),
                 frame.lane(),
-                ShareSequence.of(consumer.share(), frame.sequence()),
+                PartitionedSequence.of(consumer.queuePartition(), frame.sequence()),
                 frame.deliveryCount(),
                 registry.logIdOf(frame.partition()),
                 frame.producer(),
@@ -171,7 +171,7 @@ final class FrameDispatcher implements ServerFrame.Handler {
                 frame.expirationMs(),
                 frame.deliveryTimeMs(),
                 frame.bodyBytes(),
-                frame.pieces(),
+                frame.chunks(),
                 frame.origin(),
                 copy(frame.message()),
                 frame.sentLane(),
@@ -192,7 +192,7 @@ final class FrameDispatcher implements ServerFrame.Handler {
     public void onDrained(ServerFrame.Drained frame) {
         if (frame.neededBytes() > 0) {
             registry.consumer(frame.consumerId(), frame.partition())
-                    .ifPresent(share -> credits.bytes.onNeeded(share, frame.neededBytes()));
+                    .ifPresent(queuePartition -> credits.bytes.onNeeded(queuePartition, frame.neededBytes()));
         } else if (frame.requestId() == 0) {
             registry.consumer(frame.consumerId(), frame.partition()).ifPresent(this::onUnrequestedDrain);
         } else {
@@ -200,20 +200,21 @@ final class FrameDispatcher implements ServerFrame.Handler {
         }
     }
 
-    private void onUnrequestedDrain(ConsumerState share) {
-        if (!share.isBrowser()) {
-            credits.exact.onAnnounced(share);
+    private void onUnrequestedDrain(ConsumerState queuePartition) {
+        if (!queuePartition.isBrowser()) {
+            credits.exact.onAnnounced(queuePartition);
             return;
         }
-        share.onBrowsed();
-        if (isBrowsed(registry.shares(share.id()))) {
-            outbox.onBrowsed(share.id());
+        queuePartition.onBrowsed();
+        if (isBrowsed(registry.queuePartitions(queuePartition.id()))) {
+            outbox.onBrowsed(queuePartition.id());
         }
     }
 
-    private static boolean isBrowsed(List<ConsumerState> shares) {
-        return shares.isEmpty()
-                || (shares.get(0).window.isOf(shares.size()) && shares.stream().allMatch(ConsumerState::isBrowsed));
+    private static boolean isBrowsed(List<ConsumerState> queuePartitions) {
+        return queuePartitions.isEmpty()
+                || (queuePartitions.get(0).window.isOf(queuePartitions.size())
+                        && queuePartitions.stream().allMatch(ConsumerState::isBrowsed));
     }
 
     @Override
@@ -227,7 +228,7 @@ final class FrameDispatcher implements ServerFrame.Handler {
     }
 
     @Override
-    public void onPiece(ServerFrame.Piece frame) {
+    public void onChunk(ServerFrame.Chunk frame) {
         requests.onResponse(frame.requestId(), frame);
     }
 
@@ -262,9 +263,9 @@ final class FrameDispatcher implements ServerFrame.Handler {
         Set<Integer> ids = new HashSet<>(frame.destinationIds());
         for (DestinationState used : registry.destinationsInUseOn(partition)) {
             if (ids.remove(used.id)) { // opening it cancels the deletion, whatever the response
-                requests.sendNow(new Request(
+                requests.sendNow(new PendingRequest(
                         partition,
-                        Request.Repetition.PER_LINK,
+                        PendingRequest.Repetition.PER_LINK,
                         id -> new ClientFrame.OpenDestination(partition, id, used.storedName, false),
                         response -> {},
                         failure -> {}));

@@ -18,7 +18,7 @@ final class OffsetReader {
 
     final ConsumerSpec spec;
 
-    private final Registry registry;
+    private final ResourceRegistry registry;
     private final ResourceOpener opener;
     private final EngineOutbox outbox;
     private final ReceiveWindow window;
@@ -26,7 +26,7 @@ final class OffsetReader {
     private final List<Completion<Nothing>> drains = new ArrayList<>();
 
     /** How many partitions are read or being opened; unlimited if the reader is restricted to one. */
-    private int knownShares;
+    private int knownQueuePartitions;
 
     private int turn;
     private long reads;
@@ -36,7 +36,7 @@ final class OffsetReader {
     OffsetReader(
             ConsumerSpec spec,
             List<ReadPosition> first,
-            Registry registry,
+            ResourceRegistry registry,
             ResourceOpener opener,
             EngineOutbox outbox) {
         this.spec = spec;
@@ -45,7 +45,7 @@ final class OffsetReader {
         this.outbox = outbox;
         window = new ReceiveWindow(spec.prefetch(), spec.prefetchBytes(), 1, registry.tuning);
         positions.addAll(first);
-        knownShares = spec.options().streamPartition().isPresent() ? Integer.MAX_VALUE : first.size();
+        knownQueuePartitions = spec.options().streamPartition().isPresent() ? Integer.MAX_VALUE : first.size();
     }
 
     void pull() {
@@ -78,14 +78,14 @@ final class OffsetReader {
     }
 
     void release(boolean seen, List<LaneRange> ranges) {
-        Map<Integer, List<LaneRange>> byShare = ShareSequence.byShare(ranges);
+        Map<Integer, List<LaneRange>> byQueuePartition = PartitionedSequence.byQueuePartition(ranges);
         for (ReadPosition position : positions) {
-            List<LaneRange> released = byShare.get(position.share);
+            List<LaneRange> released = byQueuePartition.get(position.queuePartition);
             if (released != null) {
                 List<LaneRange> prefetched =
-                        outbox.drop(spec.consumerId(), each -> each.streamPartition() == position.share);
+                        outbox.drop(spec.consumerId(), each -> each.streamPartition() == position.queuePartition);
                 window.onDropped(prefetched.stream().mapToLong(LaneRange::count).sum());
-                position.rewind(released, seen, ShareSequence.inLanes(prefetched));
+                position.rewind(released, seen, PartitionedSequence.inLanes(prefetched));
             }
         }
         pump();
@@ -155,9 +155,9 @@ final class OffsetReader {
                 Math.min(MAX_READ_BYTES, spec.prefetchBytes() / 2 / positions.size()));
         int waitMs = position.probing ? 0 : WAIT_MS;
         position.pendingRead = number;
-        opener.submit(new Request(
+        opener.submit(new PendingRequest(
                 position.partition,
-                Request.Repetition.REPEATED,
+                PendingRequest.Repetition.REPEATED,
                 id -> position.read(id, spec, offset, bytes, waitMs),
                 response -> {
                     if (!closed && position.pendingRead == number) {
@@ -176,15 +176,16 @@ final class OffsetReader {
         if (!fetched.isOutOfRange()) {
             position.onFetched(fetched);
         } else if (fetched.offset() < fetched.startOffset()) {
-            String cause = "retention or a trim removed the offsets " + fetched.offset() + " to "
-                    + (fetched.startOffset() - 1) + " of partition " + position.share + " before they were read";
+            String cause =
+                    "retention or a trim removed the offsets " + fetched.offset() + " to " + (fetched.startOffset() - 1)
+                            + " of partition " + position.queuePartition + " before they were read";
             outbox.onGapAhead(spec.consumerId());
             outbox.onGap(new Gap(List.of(spec), List.of(), cause));
             position.skipTo(fetched.startOffset());
         } else {
             fail(Failure.invalid(StreamStart.outOfRange(
                     spec.destination().name(),
-                    position.share,
+                    position.queuePartition,
                     fetched.offset(),
                     fetched.startOffset(),
                     fetched.endOffset())));
@@ -198,14 +199,14 @@ final class OffsetReader {
     void onWidened(DestinationState home) {
         while (!closed
                 && home.name.equals(spec.destination())
-                && knownShares < opener.layoutOf(home).size()) {
-            int share = knownShares++;
-            DestinationState added = opener.share(home, share);
+                && knownQueuePartitions < opener.layoutOf(home).size()) {
+            int queuePartition = knownQueuePartitions++;
+            DestinationState added = opener.queuePartition(home, queuePartition);
             opener.whenOpen(
                     added,
                     Completion.of(
                             partition -> {
-                                positions.add(new ReadPosition(share, partition, added.id, 0));
+                                positions.add(new ReadPosition(queuePartition, partition, added.id, 0));
                                 pump();
                             },
                             this::fail));

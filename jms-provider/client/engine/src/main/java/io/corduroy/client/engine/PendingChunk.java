@@ -1,16 +1,16 @@
 package io.corduroy.client.engine;
 
-import io.corduroy.protocol.frame.ClientFrame.SendPiece;
+import io.corduroy.protocol.frame.ClientFrame.SendChunk;
 
 /** An unconfirmed chunk of a large message. */
-final class PendingChunk extends Outgoing {
+final class PendingChunk extends OutgoingSend {
 
     /** Without the producer number, which may change before a resend. */
-    final SendPiece chunk;
+    final SendChunk chunk;
 
     private final Completion<Nothing> completion;
 
-    PendingChunk(SendPiece chunk, Completion<Nothing> completion) {
+    PendingChunk(SendChunk chunk, Completion<Nothing> completion) {
         this.chunk = chunk;
         this.completion = completion;
     }
@@ -40,12 +40,12 @@ final class PendingChunk extends Outgoing {
     }
 
     @Override
-    public SendPiece frame(long producer) {
-        return new SendPiece(chunk.partition(), producer, sequence(), chunk.piece(), chunk.persistent(), chunk.bytes());
+    public SendChunk frame(long producer) {
+        return new SendChunk(chunk.partition(), producer, sequence(), chunk.chunk(), chunk.persistent(), chunk.bytes());
     }
 
     @Override
     public String describe() {
-        return "chunk " + chunk.piece() + " of a large message";
+        return "chunk " + chunk.chunk() + " of a large message";
     }
 }

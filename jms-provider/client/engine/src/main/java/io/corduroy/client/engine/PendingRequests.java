@@ -1,6 +1,6 @@
 package io.corduroy.client.engine;
 
-import io.corduroy.client.engine.Request.Repetition;
+import io.corduroy.client.engine.PendingRequest.Repetition;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.codec.FrameCheck;
 import io.corduroy.protocol.frame.ClientFrame.Command;
@@ -20,14 +20,14 @@ import java.util.TreeMap;
  */
 final class PendingRequests {
 
-    final Uplink uplink;
-    private final NavigableMap<Integer, Attachment> attachments = new TreeMap<>();
+    final BootstrapLink uplink;
+    private final NavigableMap<Integer, PartitionAttachment> attachments = new TreeMap<>();
     /** Requests to the cluster (partition 0), which needs no attachment. */
     private final RequestTable ofCluster = new RequestTable();
 
     private int maxFrameBytes = Integer.MAX_VALUE;
 
-    PendingRequests(Uplink uplink) {
+    PendingRequests(BootstrapLink uplink) {
         this.uplink = uplink;
     }
 
@@ -36,20 +36,20 @@ final class PendingRequests {
     }
 
     /** The attachment of a partition, created if it is new. */
-    Attachment attachment(int partition) {
-        return attachments.computeIfAbsent(partition, Attachment::new);
+    PartitionAttachment attachment(int partition) {
+        return attachments.computeIfAbsent(partition, PartitionAttachment::new);
     }
 
-    Optional<Attachment> findAttachment(int partition) {
+    Optional<PartitionAttachment> findAttachment(int partition) {
         return Optional.ofNullable(attachments.get(partition));
     }
 
-    List<Attachment> attachments() {
+    List<PartitionAttachment> attachments() {
         return List.copyOf(attachments.values());
     }
 
     boolean isLive(int partition) {
-        Attachment attachment = attachments.get(partition);
+        PartitionAttachment attachment = attachments.get(partition);
         return attachment != null && attachment.isLive();
     }
 
@@ -58,8 +58,8 @@ final class PendingRequests {
     }
 
     /** Sends a request as soon as its partition is attached. */
-    void submit(Request request) {
-        Attachment attachment = attachment(request.partition());
+    void submit(PendingRequest request) {
+        PartitionAttachment attachment = attachment(request.partition());
         if (attachment.isLive()) {
             sendNow(request);
         } else {
@@ -68,7 +68,7 @@ final class PendingRequests {
     }
 
     /** Sends a request on the present link. */
-    void sendNow(Request request) {
+    void sendNow(PendingRequest request) {
         long id = inFlight(request.partition()).add(request);
         Command frame = request.frame(id);
         Optional<String> problem = FrameCheck.problemOf(frame, maxFrameBytes);
@@ -94,10 +94,10 @@ final class PendingRequests {
 
     /** Requeues, drops or fails the requests in flight to lost partitions, by their retry policy. 0 is the cluster. */
     void onLost(Collection<Integer> partitions) {
-        List<Request> lost = new ArrayList<>();
+        List<PendingRequest> lost = new ArrayList<>();
         for (int partition : partitions) {
-            List<Request> again = new ArrayList<>();
-            for (Request request : inFlight(partition).drain()) {
+            List<PendingRequest> again = new ArrayList<>();
+            for (PendingRequest request : inFlight(partition).drain()) {
                 if (request.repetition() == Repetition.NEVER || request.repetition() == Repetition.FAILS_WITH_LINK) {
                     lost.add(request);
                 } else if (request.repetition() != Repetition.PER_LINK) {
@@ -106,7 +106,7 @@ final class PendingRequests {
             }
             findAttachment(partition).ifPresent(attachment -> attachment.onDetached(again));
         }
-        for (Request request : lost) { // only after all are detached: a callback may submit another request
+        for (PendingRequest request : lost) { // only after all are detached: a callback may submit another request
             request.onFailed(
                     Failure.outcomeUnknown(
                             "the link to the broker was lost before the response arrived; check whether the request took effect before retrying"));
@@ -114,8 +114,8 @@ final class PendingRequests {
     }
 
     void failAll(Failure failure) {
-        List<Request> all = new ArrayList<>(ofCluster.drain());
-        for (Attachment attachment : attachments.values()) {
+        List<PendingRequest> all = new ArrayList<>(ofCluster.drain());
+        for (PartitionAttachment attachment : attachments.values()) {
             all.addAll(attachment.inFlight.drain());
             all.addAll(attachment.takeWaiting());
             attachment.onDetached(List.of());
@@ -139,11 +139,11 @@ final class PendingRequests {
      */
     boolean onRefusal(Failed refusal) {
         int partition = refusal.partition();
-        Optional<Request> found = inFlight(partition).find(refusal.requestId());
+        Optional<PendingRequest> found = inFlight(partition).find(refusal.requestId());
         if (found.isEmpty()) {
             return true;
         }
-        Request request = found.get();
+        PendingRequest request = found.get();
         if (refusal.code().passes() && partition != 0) {
             if (request.repetition() == Repetition.NEVER) { // it certainly had no effect
                 inFlight(partition).remove(refusal.requestId());

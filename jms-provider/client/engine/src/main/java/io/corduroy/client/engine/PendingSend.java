@@ -4,7 +4,7 @@ import io.corduroy.protocol.frame.ClientFrame.Send;
 import java.util.Optional;
 
 /** A send that is not confirmed. */
-final class PendingSend extends Outgoing {
+final class PendingSend extends OutgoingSend {
 
     final SendRequest request;
     final DestinationState destination;
@@ -63,7 +63,7 @@ final class PendingSend extends Outgoing {
     @Override
     public boolean isTransient() {
         // A stream stores and deduplicates NON_PERSISTENT messages like the others, so they are sent again too.
-        return !request.persistent() && (request.pieces() > 0 || !destination.isStream());
+        return !request.persistent() && (request.chunks() > 0 || !destination.isStream());
     }
 
     @Override
@@ -96,7 +96,7 @@ final class PendingSend extends Outgoing {
                 request.timeToLiveMs(),
                 request.deliveryDelayMs(),
                 request.groupId(),
-                request.pieces(),
+                request.chunks(),
                 request.origin(),
                 request.message(),
                 completion.isFireAndForget());

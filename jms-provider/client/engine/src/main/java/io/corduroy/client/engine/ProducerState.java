@@ -1,7 +1,7 @@
 package io.corduroy.client.engine;
 
 import io.corduroy.protocol.ErrorCode;
-import io.corduroy.protocol.frame.ServerFrame.PieceConfirmed;
+import io.corduroy.protocol.frame.ServerFrame.ChunkConfirmed;
 import io.corduroy.protocol.frame.ServerFrame.SendConfirmed;
 import io.corduroy.protocol.frame.ServerFrame.SendRejected;
 import java.util.ArrayDeque;
@@ -38,8 +38,8 @@ final class ProducerState {
 
     private ProducerIdentity identity = UNKNOWN;
     private boolean everOpen;
-    private final ArrayDeque<Outgoing> waiting = new ArrayDeque<>();
-    private final ArrayDeque<Outgoing> unconfirmed = new ArrayDeque<>();
+    private final ArrayDeque<OutgoingSend> waiting = new ArrayDeque<>();
+    private final ArrayDeque<OutgoingSend> unconfirmed = new ArrayDeque<>();
     /**
      * Sequences of the NON_PERSISTENT message whose chunk was sent last, and of one whose chunks are lost; 0 for none.
      */
@@ -47,7 +47,7 @@ final class ProducerState {
 
     private long lostChunkSequence;
     /** The first queued send, while the broker has no room for it. */
-    private @Nullable Outgoing blocked;
+    private @Nullable OutgoingSend blocked;
 
     /** How many sends may be unconfirmed. It is 1 after a block and grows with each response, so that few are sent in vain. */
     private int allowance = Integer.MAX_VALUE;
@@ -100,7 +100,7 @@ final class ProducerState {
      * new one, and a provider must never produce duplicates (Jakarta Messaging 3.1, 6.2.13).
      */
     private void failUncertainSends() {
-        for (Outgoing send : unconfirmed) {
+        for (OutgoingSend send : unconfirmed) {
             if (!send.isMoot() && !send.isDone()) {
                 send.onFailed(Failure.outcomeUnknown("the connection was lost for so long that the broker no longer "
                         + "knows this session; whether " + send.describe() + " was stored is not known"));
@@ -116,7 +116,7 @@ final class ProducerState {
      */
     void onEpochChanged() {
         lostChunkSequence = transientChunkSequence;
-        for (Outgoing send : unconfirmed) {
+        for (OutgoingSend send : unconfirmed) {
             if (send.isTransient() && !send.isDone() && !send.isMoot()) {
                 send.onLost();
             } else {
@@ -126,7 +126,7 @@ final class ProducerState {
         completeInOrder();
     }
 
-    void add(Outgoing send) {
+    void add(OutgoingSend send) {
         hasSent = true;
         waiting.add(send);
     }
@@ -136,9 +136,9 @@ final class ProducerState {
      *
      * @param live whether the partition is attached
      */
-    void pump(Uplink uplink, boolean live) {
+    void pump(BootstrapLink uplink, boolean live) {
         while (true) {
-            Outgoing next = waiting.peek();
+            OutgoingSend next = waiting.peek();
             if (next == null) {
                 if (!behind.isEmpty()) {
                     takeBehind().forEach(each -> each.action.run());
@@ -206,7 +206,7 @@ final class ProducerState {
     void onBlocked(long sequence) {
         allowance = 1;
         transientChunkSequence = 0;
-        for (Outgoing last = unconfirmed.peekLast();
+        for (OutgoingSend last = unconfirmed.peekLast();
                 last != null
                         && (last.sequence() > sequence || (last.sequence() == sequence && last instanceof PendingSend));
                 last = unconfirmed.peekLast()) {
@@ -214,17 +214,17 @@ final class ProducerState {
         }
         if (waiting.peek() instanceof PendingSend first && first.sequence() == sequence) {
             blocked = first;
-            transientChunkSequence = first.isTransient() && first.request.pieces() > 0 ? sequence : 0;
+            transientChunkSequence = first.isTransient() && first.request.chunks() > 0 ? sequence : 0;
         }
     }
 
     /** The message for which the broker has no room; null if there is none. */
     @Nullable
-    Outgoing blocked() {
+    OutgoingSend blocked() {
         return blocked;
     }
 
-    void onRoomFor(@Nullable Outgoing send) {
+    void onRoomFor(@Nullable OutgoingSend send) {
         if (Objects.equals(blocked, send)) {
             blocked = null;
         }
@@ -263,10 +263,10 @@ final class ProducerState {
     }
 
     /** Resends the sends that were unconfirmed on the previous link. */
-    void repeat(Uplink uplink) {
+    void repeat(BootstrapLink uplink) {
         blocked = null;
         allowance = Integer.MAX_VALUE;
-        for (Outgoing send : unconfirmed) {
+        for (OutgoingSend send : unconfirmed) {
             if (!send.isDone() && !send.isMoot()) {
                 uplink.send(send.frame(identity.number()));
             }
@@ -275,7 +275,7 @@ final class ProducerState {
     }
 
     void onConfirmed(SendConfirmed frame) {
-        for (Outgoing send : unconfirmed) {
+        for (OutgoingSend send : unconfirmed) {
             if (send.sequence() > frame.lastSequence()) {
                 break;
             }
@@ -286,14 +286,14 @@ final class ProducerState {
         completeInOrder();
     }
 
-    void onConfirmed(PieceConfirmed frame) {
-        for (Outgoing send : unconfirmed) {
+    void onConfirmed(ChunkConfirmed frame) {
+        for (OutgoingSend send : unconfirmed) {
             if (send.sequence() > frame.sequence()) {
                 break;
             }
             if (send instanceof PendingChunk chunk
                     && chunk.sequence() == frame.sequence()
-                    && chunk.chunk.piece() <= frame.piece()) {
+                    && chunk.chunk.chunk() <= frame.chunk()) {
                 chunk.onConfirmed();
             }
         }
@@ -301,7 +301,7 @@ final class ProducerState {
     }
 
     void onNearLimit(long sequence) {
-        for (Outgoing send : unconfirmed) {
+        for (OutgoingSend send : unconfirmed) {
             if (send.sequence() == sequence && send instanceof PendingSend message) {
                 message.completion.onNearLimit();
                 return;
@@ -311,7 +311,7 @@ final class ProducerState {
 
     /** Fails the rejected send or its chunks. */
     void onRejected(SendRejected frame, Failure failure) {
-        for (Outgoing send : unconfirmed) {
+        for (OutgoingSend send : unconfirmed) {
             if (send.sequence() > frame.sequence()) {
                 break;
             }
@@ -329,7 +329,7 @@ final class ProducerState {
 
     /** Fails the queued sends to a destination that cannot be opened. */
     void onDestinationFailed(DestinationState destination, Failure failure) {
-        for (Outgoing send : waiting) {
+        for (OutgoingSend send : waiting) {
             if (send instanceof PendingSend message && message.destination == destination) {
                 send.onFailed(failure);
             }
@@ -346,7 +346,7 @@ final class ProducerState {
         unconfirmed.addAll(waiting);
         waiting.clear();
         blocked = null;
-        for (Outgoing send : unconfirmed) {
+        for (OutgoingSend send : unconfirmed) {
             if (!send.isDone()) {
                 send.onFailed(failure);
             }
@@ -366,14 +366,14 @@ final class ProducerState {
         return used;
     }
 
-    private static void addDestination(Outgoing send, List<DestinationState> used) {
+    private static void addDestination(OutgoingSend send, List<DestinationState> used) {
         if (send instanceof PendingSend message) {
             used.add(message.destination);
         }
     }
 
     private void completeInOrder() {
-        for (Outgoing head = unconfirmed.peek();
+        for (OutgoingSend head = unconfirmed.peek();
                 head != null && (head.isDone() || head.isMoot());
                 head = unconfirmed.peek()) {
             unconfirmed.remove();

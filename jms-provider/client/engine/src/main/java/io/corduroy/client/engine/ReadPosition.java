@@ -23,7 +23,7 @@ final class ReadPosition {
     /** One response is consumed while the next is in flight. */
     private static final int MAX_RESPONSES = 2;
 
-    final int share;
+    final int queuePartition;
     final int partition;
     final int destinationId;
 
@@ -48,8 +48,8 @@ final class ReadPosition {
     /** The size of the next read; 0 for the first. */
     private int readBytes;
 
-    ReadPosition(int share, int partition, int destinationId, long offset) {
-        this.share = share;
+    ReadPosition(int queuePartition, int partition, int destinationId, long offset) {
+        this.queuePartition = queuePartition;
         this.partition = partition;
         this.destinationId = destinationId;
         this.nextOffset = offset;
@@ -131,7 +131,7 @@ final class ReadPosition {
                 partition,
                 consumerId,
                 Streams.LANE,
-                ShareSequence.of(share, cursor.offset()),
+                PartitionedSequence.of(queuePartition, cursor.offset()),
                 count,
                 id.logId(),
                 id.producer(),
@@ -143,7 +143,7 @@ final class ReadPosition {
                 0,
                 Origin.HERE,
                 ByteBuffer.wrap(message),
-                cursor.priority() + (cursor.persistent() ? 0 : LaneRange.FIRST_VOLATILE),
+                cursor.priority() + (cursor.persistent() ? 0 : LaneRange.FIRST_TRANSIENT),
                 true,
                 true);
     }

@@ -4,15 +4,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * One consumer's prefetch window, for all its shares together.
+ * One consumer's prefetch window, for all its queue partitions together.
  *
  * <p>It starts small and grows while the application empties it faster than it fills, up to the prefetch count and, by
- * average message size, the prefetch bytes. It follows the application's {@link Pace} down. Free space is granted to the shares in equal parts, at least one each, so
- * an empty share ties up only its part. After a recall the window grants nothing until the application wants messages
- * again, and then restarts small.
+ * average message size, the prefetch bytes. It follows the application's {@link ConsumptionRate} down. Free space is
+ * granted to the queue partitions in equal parts, at least one each, so an empty queue partition ties up only its part.
+ * After a recall the window grants nothing until the application wants messages again, and then restarts small.
  */
 final class ReceiveWindow {
-    /** Whether shares were added after the application got the consumer. */
+    /** Whether queue partitions were added after the application got the consumer. */
     boolean extended;
 
     /** The most messages that may be buffered or on their way, whatever the size. */
@@ -21,18 +21,21 @@ final class ReceiveWindow {
     /** The least room within that limit, whatever the size. */
     int leastRoom;
 
-    /** Whether {@link ExactCredit} divides it. The next two are a share's index, and a count of the frames that may make a drain incomplete. */
+    /**
+     * Whether {@link ExactCredit} divides it. The next two are a queue partition's index, and a count of the frames
+     * that may make a drain incomplete.
+     */
     boolean exact;
 
     int lastServed;
     long exchanges;
 
-    /** The shares that wait for a loan from {@link ByteGrants}, in order, and those that have one. */
+    /** The queue partitions that wait for a loan from {@link ByteGrants}, in order, and those that have one. */
     final List<ConsumerState> borrowers = new ArrayList<>(0);
 
     final List<ConsumerState> debtors = new ArrayList<>(0);
 
-    final Pace pace = new Pace();
+    final ConsumptionRate pace = new ConsumptionRate();
 
     /** The time of the latest delivery or report from the application. */
     long nowMs;
@@ -44,11 +47,11 @@ final class ReceiveWindow {
     private final int hoardedWindows;
     private final int prefetch;
     private final int prefetchBytes;
-    private int shares;
+    private int queuePartitions;
     private int size;
     private long buffered;
     private long averageBytes = 1;
-    /** Whether a share has used all its credit since the window last grew. */
+    /** Whether a queue partition has used all its credit since the window last grew. */
     private boolean usedUp;
 
     private long unconfirmedCount;
@@ -57,29 +60,29 @@ final class ReceiveWindow {
     private boolean ended;
     private boolean paused;
 
-    ReceiveWindow(int prefetch, int prefetchBytes, int shares, EngineTuning tuning) {
+    ReceiveWindow(int prefetch, int prefetchBytes, int queuePartitions, EngineTuning tuning) {
         this.firstWindow = tuning.firstWindow();
         this.hoardedWindows = tuning.hoardedWindows();
         this.prefetch = prefetch;
         this.prefetchBytes = prefetchBytes;
-        this.shares = shares;
+        this.queuePartitions = queuePartitions;
         this.size = Math.min(prefetch, firstWindow);
     }
 
-    /** Whether this is the total number of shares; some may be missing while the consumer opens. */
+    /** Whether this is the total number of queue partitions; some may be missing while the consumer opens. */
     boolean isOf(int count) {
-        return shares == count;
+        return queuePartitions == count;
     }
 
-    int shares() {
-        return shares;
+    int queuePartitions() {
+        return queuePartitions;
     }
 
     void widen(int count) {
-        shares = count;
+        queuePartitions = count;
     }
 
-    /** Marks the consumer as closed, even if some shares are still opening. */
+    /** Marks the consumer as closed, even if some queue partitions are still opening. */
     void end() {
         ended = true;
     }
@@ -88,15 +91,15 @@ final class ReceiveWindow {
         return ended;
     }
 
-    /** Whether it serves several shares. */
+    /** Whether it serves several queue partitions. */
     boolean isOfSeveral() {
-        return shares > 1;
+        return queuePartitions > 1;
     }
 
     /**
-     * The credit to grant to a share now, 0 if it is not worth a frame yet.
+     * The credit to grant to a queue partition now, 0 if it is not worth a frame yet.
      *
-     * @param granted the share's outstanding credit
+     * @param granted the queue partition's outstanding credit
      * @param atOnce whether to grant even a single credit
      */
     long dueTo(long granted, boolean atOnce) {
@@ -104,8 +107,8 @@ final class ReceiveWindow {
         if (room <= 0) {
             return 0;
         }
-        long due = (room + shares - 1) / shares - granted;
-        return due <= 0 || (!atOnce && due < Math.max(1, (room + buffered) / shares / 2)) ? 0 : due;
+        long due = (room + queuePartitions - 1) / queuePartitions - granted;
+        return due <= 0 || (!atOnce && due < Math.max(1, (room + buffered) / queuePartitions / 2)) ? 0 : due;
     }
 
     /** How many more messages may be on their way; 0 or less for none. */
@@ -117,7 +120,7 @@ final class ReceiveWindow {
     /**
      * Counts a delivery.
      *
-     * @param last whether it used the last credit of its share
+     * @param last whether it used the last credit of its queue partition
      */
     void onDelivered(int sizeBytes, boolean last) {
         if (buffered == 0) {
@@ -166,21 +169,22 @@ final class ReceiveWindow {
         return pace.isSteady() && !paused && buffered > Math.max(2L * firstWindow, (long) hoardedWindows * size);
     }
 
-    /** How much of a share's credit is far beyond the window. */
+    /** How much of a queue partition's credit is far beyond the window. */
     long surplusOf(long granted) {
-        long part = ((long) size + shares - 1) / shares;
+        long part = ((long) size + queuePartitions - 1) / queuePartitions;
         return granted > 2 * part ? granted - part : 0;
     }
 
-    /** Accounts for the release of one share's buffered messages. */
+    /** Accounts for the release of one queue partition's buffered messages. */
     void onReturned(long count) {
         buffered = isOfSeveral() ? Math.max(0, buffered - count) : 0;
         pulling |= prefetch == 0 && count > 0; // the receiver is still waiting
     }
 
     void onRecalled() {
-        // With less, exact credit leaves every share watching, and a competitor with credit gets all messages.
-        size = Math.min(size, exact ? shares : 1);
+        // With less, exact credit leaves every queue partition watching, and a competitor with credit gets all
+        // messages.
+        size = Math.min(size, exact ? queuePartitions : 1);
         pace.restart(nowMs);
         paused = true;
     }
@@ -208,9 +212,9 @@ final class ReceiveWindow {
         return pulling;
     }
 
-    /** The share that a pull asks first, round robin. */
+    /** The queue partition that a pull asks first, round robin. */
     int nextToAsk() {
-        requested = (requested + 1) % shares;
+        requested = (requested + 1) % queuePartitions;
         return requested;
     }
 

@@ -8,11 +8,11 @@ import org.jspecify.annotations.Nullable;
 /** Requests in flight to one partition, by request ID. IDs are dense, never reused, and complete roughly in order. */
 final class RequestTable {
 
-    private @Nullable Request[] slots = new @Nullable Request[16];
+    private @Nullable PendingRequest[] slots = new @Nullable PendingRequest[16];
     private long firstId = 1;
     private long nextId = 1;
 
-    long add(Request request) {
+    long add(PendingRequest request) {
         if (nextId - firstId == slots.length) {
             grow();
         }
@@ -20,12 +20,12 @@ final class RequestTable {
         return nextId++;
     }
 
-    Optional<Request> find(long id) {
+    Optional<PendingRequest> find(long id) {
         return id < firstId || id >= nextId ? Optional.empty() : Optional.ofNullable(slots[slot(id)]);
     }
 
-    Optional<Request> remove(long id) {
-        Optional<Request> found = find(id);
+    Optional<PendingRequest> remove(long id) {
+        Optional<PendingRequest> found = find(id);
         if (found.isEmpty()) {
             return found;
         }
@@ -37,21 +37,21 @@ final class RequestTable {
     }
 
     /** Removes and returns all requests in send order. */
-    List<Request> drain() {
-        List<Request> all = new ArrayList<>();
+    List<PendingRequest> drain() {
+        List<PendingRequest> all = new ArrayList<>();
         for (long id = firstId; id < nextId; id++) {
-            Request request = slots[slot(id)];
+            PendingRequest request = slots[slot(id)];
             if (request != null) {
                 all.add(request);
             }
         }
-        slots = new @Nullable Request[16];
+        slots = new @Nullable PendingRequest[16];
         firstId = nextId;
         return all;
     }
 
     private void grow() {
-        @Nullable Request[] larger = new @Nullable Request[slots.length * 2];
+        @Nullable PendingRequest[] larger = new @Nullable PendingRequest[slots.length * 2];
         for (long id = firstId; id < nextId; id++) {
             larger[(int) (id & (larger.length - 1))] = slots[slot(id)];
         }

@@ -1,12 +1,12 @@
 package io.corduroy.client.engine;
 
-import io.corduroy.client.engine.Request.Repetition;
+import io.corduroy.client.engine.PendingRequest.Repetition;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
-import io.corduroy.protocol.ShareLayout;
+import io.corduroy.protocol.QueueLayout;
 import io.corduroy.protocol.WireFeature;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.routing.TopicPattern;
@@ -24,10 +24,10 @@ import java.util.function.LongFunction;
 final class ResourceOpener {
 
     private final String temporaryPrefix;
-    private final Uplink uplink;
+    private final BootstrapLink uplink;
     private final PendingRequests requests;
-    private final Registry registry;
-    private final Resumption resumption;
+    private final ResourceRegistry registry;
+    private final SessionResumer resumption;
     private final List<Consumer<DestinationState>> wideningListeners = new ArrayList<>();
 
     /** This connection's temporary destinations whose names lack its prefix. Looked up only. */
@@ -37,7 +37,11 @@ final class ResourceOpener {
     private final Map<DestinationName, List<Completion<Nothing>>> deleting = new HashMap<>();
 
     ResourceOpener(
-            String temporaryPrefix, Uplink uplink, PendingRequests requests, Registry registry, Resumption resumption) {
+            String temporaryPrefix,
+            BootstrapLink uplink,
+            PendingRequests requests,
+            ResourceRegistry registry,
+            SessionResumer resumption) {
         this.temporaryPrefix = temporaryPrefix;
         this.uplink = uplink;
         this.requests = requests;
@@ -53,19 +57,19 @@ final class ResourceOpener {
             Repetition repetition,
             LongFunction<ClientFrame.Command> frame,
             Completion<Nothing> completion) {
-        submit(Request.of(partition, repetition, frame, completion));
+        submit(PendingRequest.of(partition, repetition, frame, completion));
     }
 
     /** Attaches the request's partition if necessary, then sends the request. */
-    void submit(Request request) {
+    void submit(PendingRequest request) {
         attached(request.partition());
         requests.submit(request);
     }
 
     /** Whether requests can be sent to a partition now. If not, attaches it, which opens all that is OPENING. */
     boolean attached(int partition) {
-        Attachment attachment = requests.attachment(partition);
-        if (attachment.state() == Attachment.State.DETACHED && uplink.isReady()) {
+        PartitionAttachment attachment = requests.attachment(partition);
+        if (attachment.state() == PartitionAttachment.State.DETACHED && uplink.isReady()) {
             resumption.attach(attachment);
         }
         return attachment.isLive();
@@ -202,7 +206,7 @@ final class ResourceOpener {
         whenOpen(destination, completion);
     }
 
-    /** Opens a destination or share if necessary, and completes with its partition. */
+    /** Opens a destination or queue partition if necessary, and completes with its partition. */
     void whenOpen(DestinationState destination, Completion<Integer> completion) {
         if (destination.isOpen()) {
             completion.onDone(destination.partition);
@@ -232,37 +236,37 @@ final class ResourceOpener {
     }
 
     /** The layout of a destination whose home has been opened. */
-    ShareLayout layoutOf(DestinationState home) {
+    QueueLayout layoutOf(DestinationState home) {
         return home.isWildcard()
                 ? TopicPattern.layout(home.partition, registry.partitions())
                 : home.layout(registry.image().hashModulus());
     }
 
-    /** Returns a share's entry, without opening it. */
-    DestinationState share(DestinationState home, int share) {
-        ShareLayout layout = layoutOf(home);
-        if (share == 0 && layout.partitionOf(0) == home.partition) {
+    /** Returns a queue partition's entry, without opening it. */
+    DestinationState queuePartition(DestinationState home, int queuePartition) {
+        QueueLayout layout = layoutOf(home);
+        if (queuePartition == 0 && layout.partitionOf(0) == home.partition) {
             return home;
         }
-        DestinationState known = registry.findShare(home.name, share);
+        DestinationState known = registry.findQueuePartition(home.name, queuePartition);
         if (known == null
-                || !known.isShareOf(home)
-                || known.partition != layout.partitionOf(share)
-                || known.storedName.share() != (layout.isExplicit() ? share : 0)) {
-            known = new DestinationState(home, share, layout);
+                || !known.isQueuePartitionOf(home)
+                || known.partition != layout.partitionOf(queuePartition)
+                || known.storedName.queuePartition() != (layout.isExplicit() ? queuePartition : 0)) {
+            known = new DestinationState(home, queuePartition, layout);
             registry.add(known);
         }
         return known;
     }
 
-    void openShares(DestinationName queue, boolean create, Completion<Nothing> completion) {
+    void openQueuePartitions(DestinationName queue, boolean create, Completion<Nothing> completion) {
         destination(queue, create).invalidate();
         openDestination(queue, create, completion.after(partition -> {
             DestinationState home = destination(queue, create);
-            int shares = layoutOf(home).size();
-            Countdown all = new Countdown(shares, completion);
-            for (int share = 0; share < shares; share++) {
-                DestinationState each = share(home, share);
+            int queuePartitions = layoutOf(home).size();
+            Countdown all = new Countdown(queuePartitions, completion);
+            for (int queuePartition = 0; queuePartition < queuePartitions; queuePartition++) {
+                DestinationState each = queuePartition(home, queuePartition);
                 if (!each.isHome()) {
                     each.invalidate();
                 }
@@ -271,21 +275,21 @@ final class ResourceOpener {
         }));
     }
 
-    /** Whether the topics of a wildcard may have to be gathered, which {@link #openShares} does. */
+    /** Whether the topics of a wildcard may have to be gathered, which {@link #openQueuePartitions} does. */
     boolean needsGathering(DestinationName name) {
         return TopicPattern.isWildcardTopic(name) && registry.image().hashModulus() > 1;
     }
 
-    private void gather(DestinationState share, Completion<Nothing> completion) {
-        int partition = share.partition;
-        if (!needsGathering(share.name) || partition == ShareLayout.GATHERING_PARTITION) {
+    private void gather(DestinationState queuePartition, Completion<Nothing> completion) {
+        int partition = queuePartition.partition;
+        if (!needsGathering(queuePartition.name) || partition == QueueLayout.GATHERING_PARTITION) {
             completion.onDone(Nothing.NOTHING);
             return;
         }
         submit(
                 partition,
                 Repetition.REPEATED,
-                id -> new ClientFrame.GatherTopics(partition, id, share.name),
+                id -> new ClientFrame.GatherTopics(partition, id, queuePartition.name),
                 completion);
     }
 

@@ -1,58 +1,61 @@
 package io.corduroy.client.engine;
 
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.ShareLayout;
-import io.corduroy.protocol.Spread;
+import io.corduroy.protocol.PartitionSet;
+import io.corduroy.protocol.QueueLayout;
 import io.corduroy.protocol.message.DuplicateDetection;
 import java.nio.ByteBuffer;
 
 /**
  * Routes a session's messages to a destination. Grouped messages are routed by group ID. The others all go to one
- * share, which keeps their send order (Jakarta Messaging 3.1, 6.2.9).
+ * queue partition, which keeps their send order (Jakarta Messaging 3.1, 6.2.9).
  *
- * @param spread the log partitions of the destination
+ * @param partitionSet the log partitions of the destination
  * @param own the one that this session sends to
- * @param ownShare the share on {@code own} that this session sends to
- * @param explicit whether shares are addressed by number; see {@link ShareLayout}
+ * @param ownQueuePartition the queue partition on {@code own} that this session sends to
+ * @param explicit whether queue partitions are addressed by number; see {@link QueueLayout}
  */
-public record Route(Spread spread, int own, int ownShare, boolean explicit) {
+public record Route(PartitionSet partitionSet, int own, int ownQueuePartition, boolean explicit) {
 
     /**
      * Where one message goes.
      *
-     * @param destination the name for the {@link SendRequest}, which includes the share
+     * @param destination the name for the {@link SendRequest}, which includes the queue partition
      * @param partition the log partition
      */
     public record Target(DestinationName destination, int partition) {}
 
-    /** A route with at most one share per partition. */
-    public Route(Spread layout, int own) {
+    /** A route with at most one queue partition per partition. */
+    public Route(PartitionSet layout, int own) {
         this(layout, own, layout.partitions().indexOf(own), false);
     }
 
-    /** The same route for a session that sends to another share. */
-    public Route withOwnShare(int share) {
-        return new Route(spread, spread.partitions().get(share), share, explicit);
+    /** The same route for a session that sends to another queue partition. */
+    public Route withOwnQueuePartition(int queuePartition) {
+        return new Route(partitionSet, partitionSet.partitions().get(queuePartition), queuePartition, explicit);
     }
 
     /** The target for a message without a duplicate ID. */
     public Target targetFor(DestinationName name, String groupId) {
         return targetOf(
                 name,
-                groupId.isEmpty() || !isSpread() ? ownShare : ShareLayout.shareOfKey(name, groupId, spread.size()));
+                groupId.isEmpty() || !isPartitioned()
+                        ? ownQueuePartition
+                        : QueueLayout.queuePartitionOfKey(name, groupId, partitionSet.size()));
     }
 
-    /** The target for any message. Ungrouped ones with a duplicate ID all go to the first share. */
+    /** The target for any message. Ungrouped ones with a duplicate ID all go to the first queue partition. */
     public Target targetFor(DestinationName name, String groupId, ByteBuffer message) {
-        return isSpread() && groupId.isEmpty() && DuplicateDetection.idOf(message) != null
+        return isPartitioned() && groupId.isEmpty() && DuplicateDetection.idOf(message) != null
                 ? targetOf(name, 0)
                 : targetFor(name, groupId);
     }
 
-    /** The target for a share that the sender has chosen. */
-    public Target targetOf(DestinationName name, int share) {
+    /** The target for a queue partition that the sender has chosen. */
+    public Target targetOf(DestinationName name, int queuePartition) {
         return new Target(
-                name.withShare(explicit ? share : 0), spread.partitions().get(share));
+                name.withQueuePartition(explicit ? queuePartition : 0),
+                partitionSet.partitions().get(queuePartition));
     }
 
     /** Whether this is a route to a topic that a partition may hand over to log partition 1. */
@@ -60,9 +63,9 @@ public record Route(Spread spread, int own, int ownShare, boolean explicit) {
         return name.kind() == DestinationName.Kind.TOPIC && !explicit && own == partition;
     }
 
-    /** Whether the destination has several shares. */
-    public boolean isSpread() {
-        return spread.size() > 1;
+    /** Whether the destination has several queue partitions. */
+    public boolean isPartitioned() {
+        return partitionSet.size() > 1;
     }
 
     /**
@@ -71,11 +74,11 @@ public record Route(Spread spread, int own, int ownShare, boolean explicit) {
      * @param groupId JMSXGroupID, empty if it has none
      */
     public int partitionFor(String groupId) {
-        return groupId.isEmpty() || !isSpread() ? own : spread.partitionOfGroup(groupId);
+        return groupId.isEmpty() || !isPartitioned() ? own : partitionSet.partitionOfGroup(groupId);
     }
 
     /** The partition for messages with a duplicate ID, the same for all sessions. */
     public int partitionForDuplicates() {
-        return spread.partitions().get(0);
+        return partitionSet.partitions().get(0);
     }
 }

@@ -19,7 +19,7 @@ import java.nio.ByteBuffer;
  * @param timeToLiveMs 0: unlimited
  * @param deliveryDelayMs 0: none
  * @param groupId JMSXGroupID, empty if none
- * @param pieces number of chunks sent ahead of a large message; otherwise 0
+ * @param chunks number of chunks sent ahead of a large message; otherwise 0
  * @param message its bytes, which must not change any more
  * @param origin {@link Origin#HERE}, unless a server forwards the message from another partition or it is a {@linkplain
  *     Origin#copyOf copy}
@@ -36,7 +36,7 @@ public record SendRequest(
         long timeToLiveMs,
         long deliveryDelayMs,
         String groupId,
-        int pieces,
+        int chunks,
         Origin origin,
         ByteBuffer message) {
     /** A new message. */

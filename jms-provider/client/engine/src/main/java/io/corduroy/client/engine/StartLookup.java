@@ -29,32 +29,32 @@ final class StartLookup {
         DestinationState home = opener.destination(spec.destination(), true);
         int count = opener.layoutOf(home).size();
         String only = spec.options().streamPartition().orElse(null);
-        int[] shares = IntStream.range(0, count)
-                .filter(share -> only == null || only.equals(String.valueOf(share)))
+        int[] queuePartitions = IntStream.range(0, count)
+                .filter(queuePartition -> only == null || only.equals(String.valueOf(queuePartition)))
                 .toArray();
-        if (shares.length == 0) {
+        if (queuePartitions.length == 0) {
             completion.onFailed(Failure.invalid(
                     spec.destination() + " has no partition \"" + only + "\"; it has 0 to " + (count - 1)));
             return;
         }
-        Countdown all =
-                new Countdown(shares.length, completion.after(done -> completion.onDone(List.copyOf(found.values()))));
+        Countdown all = new Countdown(
+                queuePartitions.length, completion.after(done -> completion.onDone(List.copyOf(found.values()))));
         Completion<Nothing> named =
                 Completion.of(all::onDone, failure -> all.onFailed(failure.naming(spec.destination())));
-        for (int share : shares) {
-            DestinationState destination = opener.share(home, share);
+        for (int queuePartition : queuePartitions) {
+            DestinationState destination = opener.queuePartition(home, queuePartition);
             opener.whenOpen(
                     destination,
-                    all.after(partition -> ask(new ReadPosition(share, partition, destination.id, 0), named)));
+                    all.after(partition -> ask(new ReadPosition(queuePartition, partition, destination.id, 0), named)));
         }
     }
 
     private void ask(ReadPosition position, Completion<Nothing> completion) {
-        found.put(position.share, position);
-        opener.submit(Request.expecting(
+        found.put(position.queuePartition, position);
+        opener.submit(PendingRequest.expecting(
                 ServerFrame.OffsetFound.class,
                 position.partition,
-                Request.Repetition.REPEATED,
+                PendingRequest.Repetition.REPEATED,
                 id -> new ClientFrame.FindOffset(
                         position.partition,
                         id,
@@ -69,13 +69,17 @@ final class StartLookup {
         position.nextOffset = offset == Streams.NOT_FOUND ? offsets.endOffset() : offset;
         if (position.nextOffset < offsets.startOffset() || position.nextOffset > offsets.endOffset()) {
             completion.onFailed(Failure.invalid(StreamStart.outOfRange(
-                    spec.destination().name(), position.share, offset, offsets.startOffset(), offsets.endOffset())));
+                    spec.destination().name(),
+                    position.queuePartition,
+                    offset,
+                    offsets.startOffset(),
+                    offsets.endOffset())));
         } else if (spec.selector().isEmpty()) {
             completion.onDone(Nothing.NOTHING);
         } else { // an empty read makes the broker check the selector
             opener.submit(
                     position.partition,
-                    Request.Repetition.REPEATED,
+                    PendingRequest.Repetition.REPEATED,
                     id -> position.read(id, spec, position.nextOffset, 0, 0),
                     completion);
         }

@@ -12,16 +12,16 @@ import java.util.TreeMap;
 
 /** Opens the consumers that have a start position: offset readers, and durable subscriptions that begin in the past. */
 final class StreamConsumers {
-    private final Registry registry;
+    private final ResourceRegistry registry;
     private final ResourceOpener opener;
-    private final Consumers consumers;
+    private final ConsumerOpener consumers;
     private final EngineOutbox outbox;
     private final TreeMap<Integer, OffsetReader> readers = new TreeMap<>();
 
     /** The IDs of all readers, as ranges: a session may acknowledge their messages after they were closed. */
     private final LaneRangeSet readerIds = new LaneRangeSet();
 
-    StreamConsumers(Registry registry, ResourceOpener opener, Consumers consumers, EngineOutbox outbox) {
+    StreamConsumers(ResourceRegistry registry, ResourceOpener opener, ConsumerOpener consumers, EngineOutbox outbox) {
         this.registry = registry;
         this.opener = opener;
         this.consumers = consumers;
@@ -47,7 +47,7 @@ final class StreamConsumers {
         // Automatic creation would make a plain topic, which could never become the stream.
         opener.submit(
                 home,
-                Request.Repetition.REPEATED,
+                PendingRequest.Repetition.REPEATED,
                 id -> new ClientFrame.OpenDestination(home, id, spec.destination(), false),
                 Completion.of(
                         exists -> openAt(spec, start, completion),

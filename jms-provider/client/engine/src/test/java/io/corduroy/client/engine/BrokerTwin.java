@@ -383,7 +383,7 @@ public final class BrokerTwin extends RecordingOutbox implements ClientFrame.Han
             stored.persistent = command.persistent();
             stored.chunks = List.copyOf(
                     chunks.getOrDefault(command.sequence(), new TreeMap<>()).values());
-            if (stored.chunks.size() != command.pieces()) {
+            if (stored.chunks.size() != command.chunks()) {
                 throw new AssertionError("pieces are missing: " + command);
             }
             if (command.transaction() == 0) {
@@ -410,11 +410,11 @@ public final class BrokerTwin extends RecordingOutbox implements ClientFrame.Han
     }
 
     @Override
-    public void onSendPiece(ClientFrame.SendPiece command) {
+    public void onSendChunk(ClientFrame.SendChunk command) {
         chunks.computeIfAbsent(command.sequence(), sequence -> new TreeMap<>())
-                .put(command.piece(), copy(command.bytes()));
-        response(new ServerFrame.PieceConfirmed(
-                command.partition(), command.producer(), command.sequence(), command.piece()));
+                .put(command.chunk(), copy(command.bytes()));
+        response(new ServerFrame.ChunkConfirmed(
+                command.partition(), command.producer(), command.sequence(), command.chunk()));
     }
 
     @Override
@@ -517,7 +517,7 @@ public final class BrokerTwin extends RecordingOutbox implements ClientFrame.Han
     }
 
     @Override
-    public void onFetchPiece(ClientFrame.FetchPiece command) {
+    public void onFetchChunk(ClientFrame.FetchChunk command) {
         if (takesBackDuringFetch) {
             takesBackDuringFetch = false;
             Objects.requireNonNull(messages.get(command.sequence())).takenBy = 0;
@@ -525,10 +525,10 @@ public final class BrokerTwin extends RecordingOutbox implements ClientFrame.Han
                     command.partition(), command.requestId(), ErrorCode.DELIVERY_UNKNOWN, "not held any more"));
             return;
         }
-        response(new ServerFrame.Piece(
+        response(new ServerFrame.Chunk(
                 command.partition(),
                 command.requestId(),
-                Objects.requireNonNull(messages.get(command.sequence())).chunks.get(command.piece())));
+                Objects.requireNonNull(messages.get(command.sequence())).chunks.get(command.chunk())));
     }
 
     @Override

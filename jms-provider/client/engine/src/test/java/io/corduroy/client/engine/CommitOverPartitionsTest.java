@@ -52,7 +52,7 @@ class CommitOverPartitionsTest {
         commit(frame -> false);
 
         assertThat(said(ClientFrame.Prepare.class)).hasSize(2).allSatisfy(prepare -> {
-            assertThat(prepare.decider()).isEqualTo(1);
+            assertThat(prepare.coordinator()).isEqualTo(1);
             assertThat(prepare.participants()).containsExactly(1, 2);
             assertThat(prepare.sends()).isEqualTo(1);
         });

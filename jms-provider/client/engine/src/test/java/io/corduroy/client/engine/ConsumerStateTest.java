@@ -21,7 +21,7 @@ class ConsumerStateTest {
     private final DestinationState orders = new DestinationState(ORDERS, 1, true);
     private final ConsumerState consumer = consumer(1);
     private final ConsumerState colleague = consumer(2);
-    private final Registry registry = new Registry();
+    private final ResourceRegistry registry = new ResourceRegistry();
 
     @Test
     void claimsWhatIsReleasedUntilThatIsConfirmed() {
@@ -57,12 +57,12 @@ class ConsumerStateTest {
 
         consumer.onEpochChanged();
         registry.removeIfDone(consumer);
-        assertThat(registry.shares(consumer.id())).containsExactly(consumer);
+        assertThat(registry.queuePartitions(consumer.id())).containsExactly(consumer);
 
         consumer.addAcknowledgment(1, false, List.of(nonPersistent), Completion.ignored());
         assertThat(consumer.takePendingAcknowledgments(1).ranges.isEmpty()).isTrue();
         registry.removeIfDone(consumer);
-        assertThat(registry.shares(consumer.id())).isEmpty();
+        assertThat(registry.queuePartitions(consumer.id())).isEmpty();
     }
 
     /** A claim does not tell the broker that the message was seen, and a recall may return it as unseen. */
@@ -224,7 +224,7 @@ class ConsumerStateTest {
 
     @Test
     void aBrowserWithSmallCreditGetsPastWhatItHasShownBeforeItsLinkWasLost() {
-        ConsumerState browser = ofOneShare(
+        ConsumerState browser = ofOneQueuePartition(
                 new ConsumerSpec(1, 1, ORDERS, SubscriptionSpec.OF_QUEUE, "", Mode.BROWSE, 1, 1_000), orders);
         browser.creditToOpenWith(true);
         deliver(browser, 0);
@@ -237,7 +237,7 @@ class ConsumerStateTest {
     }
 
     private ConsumerState consumer(int id) {
-        return ofOneShare(
+        return ofOneQueuePartition(
                 new ConsumerSpec(id, 1, ORDERS, SubscriptionSpec.OF_QUEUE, "", Mode.SHARED, 10, 1_000), orders);
     }
 
@@ -258,7 +258,7 @@ class ConsumerStateTest {
         registry.onDelivered(to, delivery);
     }
 
-    private static ConsumerState ofOneShare(ConsumerSpec spec, DestinationState destination) {
+    private static ConsumerState ofOneQueuePartition(ConsumerSpec spec, DestinationState destination) {
         return new ConsumerState(
                 spec, destination, new ReceiveWindow(spec.prefetch(), spec.prefetchBytes(), 1, EngineTuning.DEFAULTS));
     }

@@ -24,8 +24,9 @@ class DeliveryTest {
         delivery(1, lane, sequence, count).addTo(waiting);
     }
 
-    private void addOfShare(int share, int lane, long sequence, int count) {
-        delivery(1 + share, lane, ShareSequence.of(share, sequence), count).addTo(waiting);
+    private void addOfQueuePartition(int queuePartition, int lane, long sequence, int count) {
+        delivery(1 + queuePartition, lane, PartitionedSequence.of(queuePartition, sequence), count)
+                .addTo(waiting);
     }
 
     @Test
@@ -59,22 +60,22 @@ class DeliveryTest {
     }
 
     @Test
-    void aReturnedOneComesBeforeLaterOnesOfItsShareThoughAnotherShareIsOnItsPartition() {
-        delivery(1, PERSISTENT, ShareSequence.of(1, 6), 1).addTo(waiting);
-        delivery(1, PERSISTENT, ShareSequence.of(0, 9), 1).addTo(waiting);
+    void aReturnedOneComesBeforeLaterOnesOfItsQueuePartitionThoughAnotherQueuePartitionIsOnItsPartition() {
+        delivery(1, PERSISTENT, PartitionedSequence.of(1, 6), 1).addTo(waiting);
+        delivery(1, PERSISTENT, PartitionedSequence.of(0, 9), 1).addTo(waiting);
 
-        delivery(1, PERSISTENT, ShareSequence.of(1, 5), 2).addTo(waiting);
+        delivery(1, PERSISTENT, PartitionedSequence.of(1, 5), 2).addTo(waiting);
 
         assertThat(waiting).extracting(Delivery::offset).containsExactly(5L, 6L, 9L);
     }
 
     @Test
     void aReturnedOneHasNoPlaceAmongThoseOfOtherPartitions() {
-        addOfShare(1, 4, 5, 1);
-        addOfShare(0, 9, 1, 1);
-        addOfShare(1, 9, 7, 1);
+        addOfQueuePartition(1, 4, 5, 1);
+        addOfQueuePartition(0, 9, 1, 1);
+        addOfQueuePartition(1, 9, 7, 1);
 
-        addOfShare(0, 4, 2, 2);
+        addOfQueuePartition(0, 4, 2, 2);
 
         assertThat(waiting).extracting(Delivery::partition).containsExactly(1, 2, 2, 1);
     }

@@ -66,7 +66,7 @@ class FailurePathsTest extends EngineFixture {
 
     @Test
     void temporaryQueuesOfOtherConnectionsAreNotRememberedForEver() {
-        Registry registry = new Registry();
+        ResourceRegistry registry = new ResourceRegistry();
         DestinationState own =
                 new DestinationState(new DestinationName(DestinationName.Kind.TEMPORARY_QUEUE, "own"), 1, true);
         registry.add(own);

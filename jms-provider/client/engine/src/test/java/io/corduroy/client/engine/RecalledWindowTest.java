@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 /** The window with which a consumer restarts after a recall. */
 class RecalledWindowTest {
     @Test
-    void exactCreditRestartsWithOneMessagePerShareWithinTheDemand() {
+    void exactCreditRestartsWithOneMessagePerQueuePartitionWithinTheDemand() {
         ReceiveWindow window = new ReceiveWindow(1_024, 1 << 20, 4, EngineTuning.DEFAULTS);
         window.exact = true;
 

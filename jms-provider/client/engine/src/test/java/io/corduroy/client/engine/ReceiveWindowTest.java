@@ -9,7 +9,7 @@ class ReceiveWindowTest {
     private static final int LARGE = 1 << 20;
 
     @Test
-    void isGrantedToAllSharesInEqualParts() {
+    void isGrantedToAllQueuePartitionsInEqualParts() {
         ReceiveWindow window = new ReceiveWindow(32, LARGE, 4, EngineTuning.DEFAULTS);
 
         assertThat(window.dueTo(0, true)).isEqualTo(8);
@@ -18,7 +18,7 @@ class ReceiveWindowTest {
     }
 
     @Test
-    void whatHasComeFromOneShareLeavesLessRoomForAll() {
+    void whatHasComeFromOneQueuePartitionLeavesLessRoomForAll() {
         ReceiveWindow window = new ReceiveWindow(32, LARGE, 4, EngineTuning.DEFAULTS);
         deliver(window, 24);
 
@@ -31,7 +31,7 @@ class ReceiveWindowTest {
     }
 
     @Test
-    void asksEachShareForOneHoweverSmallItIs() {
+    void asksEachQueuePartitionForOneHoweverSmallItIs() {
         ReceiveWindow window = new ReceiveWindow(1, LARGE, 3, EngineTuning.DEFAULTS);
 
         assertThat(window.dueTo(0, false)).isEqualTo(1);
@@ -39,7 +39,7 @@ class ReceiveWindowTest {
     }
 
     @Test
-    void growsToThePrefetchWhenOneShareHasUsedUpItsPart() {
+    void growsToThePrefetchWhenOneQueuePartitionHasUsedUpItsPart() {
         ReceiveWindow window = new ReceiveWindow(256, LARGE, 4, EngineTuning.DEFAULTS);
         for (int i = 0; i < 10; i++) {
             deliver(window, 8);
@@ -51,7 +51,7 @@ class ReceiveWindowTest {
     }
 
     @Test
-    void whatOneShareTakesBackLeavesWhatWaitsOfTheOthers() {
+    void whatOneQueuePartitionTakesBackLeavesWhatWaitsOfTheOthers() {
         ReceiveWindow window = new ReceiveWindow(9, LARGE, 3, EngineTuning.DEFAULTS);
         deliver(window, 9);
 

@@ -174,7 +174,7 @@ class SendsTest extends EngineFixture {
 
     private Outcome<Nothing> sendChunk(long ofSequence, int chunk) {
         Outcome<Nothing> stored = new Outcome<>();
-        engine.sendPiece(1, 1, ofSequence, chunk, false, ByteBuffer.allocate(10), stored);
+        engine.sendChunk(1, 1, ofSequence, chunk, false, ByteBuffer.allocate(10), stored);
         return stored;
     }
 }

@@ -55,9 +55,9 @@ public record BodyCompression(@Nullable Algorithm algorithm, int minBytes) {
 
     private static int compress(Algorithm algorithm, ByteBuffer plain, int length, byte[] target) {
         int end = 0;
-        for (int at = 0; at < length && end >= 0; at += Chunk.MAX_BYTES) {
-            int chunk = Math.min(Chunk.MAX_BYTES, length - at);
-            end = Chunk.write(
+        for (int at = 0; at < length && end >= 0; at += CompressedBlock.MAX_BYTES) {
+            int chunk = Math.min(CompressedBlock.MAX_BYTES, length - at);
+            end = CompressedBlock.write(
                     algorithm, plain.array(), plain.arrayOffset() + plain.position() + at, chunk, target, end);
         }
         return end;

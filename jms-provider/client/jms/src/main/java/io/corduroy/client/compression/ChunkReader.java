@@ -20,7 +20,7 @@ final class ChunkReader {
     /**
      * Advances to the next chunk; the previous one must have been inflated or skipped.
      *
-     * @return its length, 1 to {@link Chunk#MAX_BYTES}; 0 after the last
+     * @return its length, 1 to {@link CompressedBlock#MAX_BYTES}; 0 after the last
      */
     int next() throws IOException {
         int first = in.read();
@@ -29,7 +29,7 @@ final class ChunkReader {
         }
         length = readNumber(first);
         storedLength = readNumber(in.read());
-        if (length < 1 || length > Chunk.MAX_BYTES || storedLength < 1 || storedLength > length) {
+        if (length < 1 || length > CompressedBlock.MAX_BYTES || storedLength < 1 || storedLength > length) {
             throw new IOException("a chunk claims " + length + " bytes in " + storedLength);
         }
         return length;

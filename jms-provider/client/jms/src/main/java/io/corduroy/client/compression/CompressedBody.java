@@ -8,7 +8,7 @@ public final class CompressedBody {
     private CompressedBody() {}
 
     /** Up to this length it is better to inflate a body at once than to read it from a stream. */
-    public static final int CHUNK_BYTES = Chunk.MAX_BYTES;
+    public static final int CHUNK_BYTES = CompressedBlock.MAX_BYTES;
 
     /**
      * Returns a body's uncompressed length without inflating it.

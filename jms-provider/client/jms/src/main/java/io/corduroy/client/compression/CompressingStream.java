@@ -7,7 +7,7 @@ import java.io.InputStream;
 public final class CompressingStream extends ChunkStream {
     private final Algorithm algorithm;
     private final InputStream plain;
-    private final byte[] read = new byte[Chunk.MAX_BYTES];
+    private final byte[] read = new byte[CompressedBlock.MAX_BYTES];
     private long plainBytes;
 
     CompressingStream(Algorithm algorithm, InputStream plain) {
@@ -27,6 +27,12 @@ public final class CompressingStream extends ChunkStream {
         plainBytes += length;
         return length == 0
                 ? 0
-                : Chunk.write(algorithm, read, 0, length, room(Chunk.MAX_BYTES + Chunk.MAX_HEAD_BYTES), 0);
+                : CompressedBlock.write(
+                        algorithm,
+                        read,
+                        0,
+                        length,
+                        room(CompressedBlock.MAX_BYTES + CompressedBlock.MAX_HEAD_BYTES),
+                        0);
     }
 }

@@ -62,7 +62,7 @@ final class PropertiesContext extends ReadOnlyContext {
 
     @Override
     public NamingEnumeration<Binding> listBindings(String name) throws NamingException {
-        return new Listing<>(children(name));
+        return new ListEnumeration<>(children(name));
     }
 
     @Override
@@ -71,7 +71,7 @@ final class PropertiesContext extends ReadOnlyContext {
         for (Binding each : children(name)) {
             pairs.add(new NameClassPair(each.getName(), each.getClassName()));
         }
-        return new Listing<>(pairs);
+        return new ListEnumeration<>(pairs);
     }
 
     private List<Binding> children(String name) throws NamingException {

@@ -137,8 +137,8 @@ public final class BodyDownload {
     }
 
     private boolean fetch(ChunkWait wait) throws JMSException, IOException {
-        while (nextChunk < delivery.pieces() || !pending.isEmpty()) {
-            while (nextChunk < delivery.pieces() && pending.size() < CHUNKS_AHEAD) {
+        while (nextChunk < delivery.chunks() || !pending.isEmpty()) {
+            while (nextChunk < delivery.chunks() && pending.size() < CHUNKS_AHEAD) {
                 pending.add(ask(nextChunk++));
             }
             Optional<ByteBuffer> chunk = wait.await(pending.element());
@@ -159,7 +159,7 @@ public final class BodyDownload {
 
     private PendingResponse<ByteBuffer> ask(int chunk) throws JMSException {
         return core.request((engine, reply) ->
-                engine.fetchPiece(delivery.consumerId(), delivery.lane(), delivery.sequence(), chunk, reply));
+                engine.fetchChunk(delivery.consumerId(), delivery.lane(), delivery.sequence(), chunk, reply));
     }
 
     private ByteBuffer inMemory() {

@@ -110,7 +110,7 @@ public record ChunkedBody(
             window.acquire(length, timeoutMs);
             Completion<Nothing> stored = Completion.<Nothing>of(done -> {}, why -> failure.compareAndSet(null, why))
                     .precededBy(() -> window.release(length));
-            core.post(engine -> engine.sendPiece(sessionId, partition, sequence, number, persistent, chunk, stored));
+            core.post(engine -> engine.sendChunk(sessionId, partition, sequence, number, persistent, chunk, stored));
             Failure failed = failure.get();
             if (failed != null) {
                 throw JmsExceptions.of(failed);

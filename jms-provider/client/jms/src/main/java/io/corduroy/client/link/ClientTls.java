@@ -1,10 +1,10 @@
 package io.corduroy.client.link;
 
 import io.corduroy.client.config.ClientOptions;
+import io.corduroy.transport.tls.TlsOptions;
 import io.corduroy.transport.tls.TlsOptions.KeyStoreFile;
 import io.corduroy.transport.tls.TlsOptions.Material;
 import io.corduroy.transport.tls.TlsOptions.PemFiles;
-import io.corduroy.transport.tls.TlsOptions;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;

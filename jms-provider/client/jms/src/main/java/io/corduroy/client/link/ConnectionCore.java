@@ -75,7 +75,7 @@ public final class ConnectionCore implements EngineOutbox {
     public record Limits(int maxFrameBytes, long maxMessageBytes, int wholeBytes, int chunkBytes) {
         public static Limits of(ServerFrame.Welcome welcome) {
             return new Limits(
-                    welcome.maxFrameBytes(), welcome.maxMessageBytes(), welcome.wholeBytes(), welcome.pieceBytes());
+                    welcome.maxFrameBytes(), welcome.maxMessageBytes(), welcome.wholeBytes(), welcome.chunkBytes());
         }
     }
 

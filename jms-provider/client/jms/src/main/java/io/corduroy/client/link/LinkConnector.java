@@ -111,7 +111,7 @@ public interface LinkConnector extends AutoCloseable {
     }
 
     /** Starts or joins the embedded node that a URL names. */
-    static EmbeddedNodes.Share share(BrokerUrl url) throws JMSException {
+    static EmbeddedNodes.Handle openEmbedded(BrokerUrl url) throws JMSException {
         try {
             return VmBrokers.open(nodes(), url.addresses().get(0), url.nodeOptions());
         } catch (IOException | IllegalArgumentException e) {
@@ -134,12 +134,12 @@ public interface LinkConnector extends AutoCloseable {
     }
 
     private static LinkConnector embedded(BrokerUrl url, ClientOptions options) throws JMSException {
-        EmbeddedNodes.Share share = share(url);
+        EmbeddedNodes.Handle handle = openEmbedded(url);
         return new LinkConnector() {
             @Override
             public Link<Frame> dial(Loop loop, String address, LinkHandler<Frame> handler) {
                 return address.equals(url.addresses().get(0))
-                        ? share.connect(loop, handler)
+                        ? handle.connect(loop, handler)
                         : toOtherNode().dial(loop, address, handler);
             }
 
@@ -153,17 +153,17 @@ public interface LinkConnector extends AutoCloseable {
 
             @Override
             public boolean isRemote() {
-                return share.isRestartable();
+                return handle.isRestartable();
             }
 
             @Override
             public long wallClockMs() {
-                return System.currentTimeMillis() + share.clockOffsetMs();
+                return System.currentTimeMillis() + handle.clockOffsetMs();
             }
 
             @Override
             public void close() {
-                share.close();
+                handle.close();
             }
         };
     }

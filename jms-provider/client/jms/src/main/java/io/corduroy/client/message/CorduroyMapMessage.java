@@ -51,57 +51,57 @@ public final class CorduroyMapMessage extends CorduroyMessage implements MapMess
 
     @Override
     public boolean getBoolean(@Nullable String name) throws JMSException {
-        return Conversions.toBoolean(get(name));
+        return TypeConversions.toBoolean(get(name));
     }
 
     @Override
     public byte getByte(@Nullable String name) throws JMSException {
-        return Conversions.toByte(get(name));
+        return TypeConversions.toByte(get(name));
     }
 
     @Override
     public short getShort(@Nullable String name) throws JMSException {
-        return Conversions.toShort(get(name));
+        return TypeConversions.toShort(get(name));
     }
 
     @Override
     public char getChar(@Nullable String name) throws JMSException {
-        return Conversions.toChar(get(name));
+        return TypeConversions.toChar(get(name));
     }
 
     @Override
     public int getInt(@Nullable String name) throws JMSException {
-        return Conversions.toInt(get(name));
+        return TypeConversions.toInt(get(name));
     }
 
     @Override
     public long getLong(@Nullable String name) throws JMSException {
-        return Conversions.toLong(get(name));
+        return TypeConversions.toLong(get(name));
     }
 
     @Override
     public float getFloat(@Nullable String name) throws JMSException {
-        return Conversions.toFloat(get(name));
+        return TypeConversions.toFloat(get(name));
     }
 
     @Override
     public double getDouble(@Nullable String name) throws JMSException {
-        return Conversions.toDouble(get(name));
+        return TypeConversions.toDouble(get(name));
     }
 
     @Override
     public @Nullable String getString(@Nullable String name) throws JMSException {
-        return Conversions.toText(get(name));
+        return TypeConversions.toText(get(name));
     }
 
     @Override
     public byte @Nullable [] getBytes(@Nullable String name) throws JMSException {
-        return Conversions.toBytes(get(name));
+        return TypeConversions.toBytes(get(name));
     }
 
     @Override
     public @Nullable Object getObject(@Nullable String name) throws JMSException {
-        return Conversions.copy(get(name));
+        return TypeConversions.copy(get(name));
     }
 
     @Override
@@ -174,11 +174,11 @@ public final class CorduroyMapMessage extends CorduroyMessage implements MapMess
     @Override
     public void setObject(@Nullable String name, @Nullable Object value) throws JMSException {
         changeBody();
-        if (value != null && !Conversions.isBodyValue(value)) {
+        if (value != null && !TypeConversions.isBodyValue(value)) {
             throw new MessageFormatException("map entry \"" + name + "\" cannot have a value of "
                     + value.getClass().getName() + "; allowed are the boxed primitives, String and byte[]");
         }
-        set(name, Conversions.copy(value));
+        set(name, TypeConversions.copy(value));
     }
 
     @Override
@@ -203,7 +203,7 @@ public final class CorduroyMapMessage extends CorduroyMessage implements MapMess
             return null;
         }
         Map<String, @Nullable Object> copy = new LinkedHashMap<>();
-        values().forEach((name, value) -> copy.put(name, Conversions.copy(value)));
+        values().forEach((name, value) -> copy.put(name, TypeConversions.copy(value)));
         return copy;
     }
 

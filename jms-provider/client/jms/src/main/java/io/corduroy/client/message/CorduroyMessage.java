@@ -641,42 +641,42 @@ public class CorduroyMessage implements Message {
 
     @Override
     public final boolean getBooleanProperty(@Nullable String name) throws JMSException {
-        return Conversions.toBoolean(property(name));
+        return TypeConversions.toBoolean(property(name));
     }
 
     @Override
     public final byte getByteProperty(@Nullable String name) throws JMSException {
-        return Conversions.toByte(property(name));
+        return TypeConversions.toByte(property(name));
     }
 
     @Override
     public final short getShortProperty(@Nullable String name) throws JMSException {
-        return Conversions.toShort(property(name));
+        return TypeConversions.toShort(property(name));
     }
 
     @Override
     public final int getIntProperty(@Nullable String name) throws JMSException {
-        return Conversions.toInt(property(name));
+        return TypeConversions.toInt(property(name));
     }
 
     @Override
     public final long getLongProperty(@Nullable String name) throws JMSException {
-        return Conversions.toLong(property(name));
+        return TypeConversions.toLong(property(name));
     }
 
     @Override
     public final float getFloatProperty(@Nullable String name) throws JMSException {
-        return Conversions.toFloat(property(name));
+        return TypeConversions.toFloat(property(name));
     }
 
     @Override
     public final double getDoubleProperty(@Nullable String name) throws JMSException {
-        return Conversions.toDouble(property(name));
+        return TypeConversions.toDouble(property(name));
     }
 
     @Override
     public final @Nullable String getStringProperty(@Nullable String name) throws JMSException {
-        return Conversions.toText(property(name));
+        return TypeConversions.toText(property(name));
     }
 
     @Override
@@ -733,9 +733,9 @@ public class CorduroyMessage implements Message {
         properties.set(name, value);
         changed();
         if (PropertyNames.TYPE.equals(name)) {
-            setJMSType(Conversions.toText(value));
+            setJMSType(TypeConversions.toText(value));
         } else if (PropertyNames.CORRELATION_ID.equals(name)) {
-            setJMSCorrelationID(Conversions.toText(value));
+            setJMSCorrelationID(TypeConversions.toText(value));
         }
         Optional<DestinationName> reply = PropertyNames.replyToOf(name, value);
         if (reply.isPresent()) {

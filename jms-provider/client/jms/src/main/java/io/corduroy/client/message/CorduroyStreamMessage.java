@@ -80,54 +80,54 @@ public final class CorduroyStreamMessage extends CorduroyMessage implements Stre
 
     @Override
     public boolean readBoolean() throws JMSException {
-        return read(Conversions::toBoolean);
+        return read(TypeConversions::toBoolean);
     }
 
     @Override
     public byte readByte() throws JMSException {
-        return read(Conversions::toByte);
+        return read(TypeConversions::toByte);
     }
 
     @Override
     public short readShort() throws JMSException {
-        return read(Conversions::toShort);
+        return read(TypeConversions::toShort);
     }
 
     @Override
     public char readChar() throws JMSException {
-        return read(Conversions::toChar);
+        return read(TypeConversions::toChar);
     }
 
     @Override
     public int readInt() throws JMSException {
-        return read(Conversions::toInt);
+        return read(TypeConversions::toInt);
     }
 
     @Override
     public long readLong() throws JMSException {
-        return read(Conversions::toLong);
+        return read(TypeConversions::toLong);
     }
 
     @Override
     public float readFloat() throws JMSException {
-        return read(Conversions::toFloat);
+        return read(TypeConversions::toFloat);
     }
 
     @Override
     public double readDouble() throws JMSException {
-        return read(Conversions::toDouble);
+        return read(TypeConversions::toDouble);
     }
 
     @Override
     public @Nullable String readString() throws JMSException {
-        String text = Conversions.toText(current());
+        String text = TypeConversions.toText(current());
         next++;
         return text;
     }
 
     @Override
     public @Nullable Object readObject() throws JMSException {
-        Object value = Conversions.copy(current());
+        Object value = TypeConversions.copy(current());
         next++;
         return value;
     }
@@ -141,7 +141,7 @@ public final class CorduroyStreamMessage extends CorduroyMessage implements Stre
             return -1;
         }
         if (!(value instanceof byte[] bytes)) {
-            Conversions.toBytes(value); // throws, naming the actual type
+            TypeConversions.toBytes(value); // throws, naming the actual type
             throw new IllegalStateException("the current value is not a byte array");
         }
         boolean isFirst = bytesRead == NO_BYTES_BEGUN;
@@ -223,11 +223,11 @@ public final class CorduroyStreamMessage extends CorduroyMessage implements Stre
 
     @Override
     public void writeObject(@Nullable Object value) throws JMSException {
-        if (value != null && !Conversions.isBodyValue(value)) {
+        if (value != null && !TypeConversions.isBodyValue(value)) {
             throw new MessageFormatException("a stream cannot hold a value of "
                     + value.getClass().getName() + "; allowed are the boxed primitives, String and byte[]");
         }
-        write(Conversions.copy(value));
+        write(TypeConversions.copy(value));
     }
 
     @Override

@@ -210,7 +210,7 @@ final class MessageProperties {
     void set(@Nullable String newName, @Nullable Object value) throws JMSException {
         checkWriteable();
         String name = PropertyNames.check(newName, strictNames);
-        if (value != null && !Conversions.isPropertyValue(value)) {
+        if (value != null && !TypeConversions.isPropertyValue(value)) {
             throw new MessageFormatException("property \"" + name + "\" cannot have a value of "
                     + value.getClass().getName()
                     + "; allowed are Boolean, Byte, Short, Character, Integer, Long, Float, Double and String");
@@ -239,7 +239,7 @@ final class MessageProperties {
         if (name.equals(PropertyNames.GROUP_SEQ)) {
             return value instanceof Long number && number == number.intValue()
                     ? number.intValue()
-                    : Conversions.toInt(value);
+                    : TypeConversions.toInt(value);
         }
         return name.equals(PropertyNames.GROUP_ID) ? value.toString() : value;
     }

@@ -7,7 +7,7 @@ import io.corduroy.client.engine.Failure;
 import io.corduroy.client.engine.routing.ConsumerTarget;
 import io.corduroy.client.engine.routing.NameRules;
 import io.corduroy.client.engine.routing.NameSyntax;
-import io.corduroy.client.engine.routing.Names;
+import io.corduroy.client.engine.routing.NameTranslator;
 import io.corduroy.client.error.JmsExceptions;
 import io.corduroy.client.link.ConnectionCore;
 import io.corduroy.protocol.AdminVerb;
@@ -21,10 +21,10 @@ import java.util.function.BiConsumer;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** A connection's {@link Names} with blocking calls and JMS types. Thread-safe. */
+/** A connection's {@link NameTranslator} with blocking calls and JMS types. Thread-safe. */
 public final class NameResolver {
     private final ClientOptions options;
-    private final Names names;
+    private final NameTranslator names;
 
     /** Opens a consumer. */
     public interface Opener<T> {
@@ -35,7 +35,7 @@ public final class NameResolver {
         this.options = options;
         NameRules rules =
                 new NameRules(options.routing(), options.sharedLink(), options.redelivery(), true, NameSyntax.MIXED);
-        this.names = new Names(new BlockingCalls(core), rules, sessionIds, consumerIds);
+        this.names = new NameTranslator(new BlockingCalls(core), rules, sessionIds, consumerIds);
     }
 
     /** The destinations that a send goes to. */
@@ -76,7 +76,7 @@ public final class NameResolver {
                 options.prefetch());
     }
 
-    /** See {@link Names#administer}. */
+    /** See {@link NameTranslator#administer}. */
     public List<Map<String, String>> administer(AdminVerb verb, Map<String, String> given) throws JMSException {
         return BlockingCalls.resultOf(result -> names.administer(verb, given, result));
     }

@@ -75,28 +75,28 @@ public final class ScheduleProperties {
      *
      * @throws JMSException if they are too many or endless, or the message has a duplicate ID
      */
-    public static Repeats repeats(Message message) throws JMSException {
+    public static ScheduledRepeats repeats(Message message) throws JMSException {
         return maySchedule(message) && message.propertyExists(REPEAT)
                 ? repeats(propertiesOf(message, OF_REPEATS))
-                : Repeats.NONE;
+                : ScheduledRepeats.NONE;
     }
 
     /** The same for a lookup that returns null for a missing property. */
-    public static Repeats repeats(Function<String, @Nullable Object> properties) throws JMSException {
+    public static ScheduledRepeats repeats(Function<String, @Nullable Object> properties) throws JMSException {
         long count = numberOrZero(properties, REPEAT);
-        if (count < 0 || count > Repeats.MAX_COUNT) {
-            throw invalid(REPEAT + " is " + count + ", expected 0 to " + Repeats.MAX_COUNT
+        if (count < 0 || count > ScheduledRepeats.MAX_COUNT) {
+            throw invalid(REPEAT + " is " + count + ", expected 0 to " + ScheduledRepeats.MAX_COUNT
                     + "; for more, send the message by a timer of the application");
         }
         if (count == 0 || (properties.apply(DELAY_MS) == null && properties.apply(PERIOD_MS) == null)) {
-            return Repeats.NONE;
+            return ScheduledRepeats.NONE;
         }
         if (properties.apply(DuplicateDetection.PROPERTY) != null
                 || properties.apply(DuplicateDetection.ARTEMIS_PROPERTY) != null) {
             throw invalid(
                     "the repeats of " + REPEAT + " would be dropped for their duplicate ID; remove one of the two");
         }
-        return new Repeats((int) count, periodMs(properties));
+        return new ScheduledRepeats((int) count, periodMs(properties));
     }
 
     /** Without a delay, Classic waits one period before the first delivery. */

@@ -23,8 +23,8 @@ public final class SessionRoutes {
     /** The same for messages without a group, which a compacted stream rejects. */
     private final Set<DestinationName> acceptingUngrouped = new HashSet<>();
 
-    /** The session's share in routes that were removed. */
-    private final Map<DestinationName, Integer> formerShares = new LinkedHashMap<>();
+    /** The session's queue partition in routes that were removed. */
+    private final Map<DestinationName, Integer> formerQueuePartitions = new LinkedHashMap<>();
 
     private long invalidations;
     private final AtomicLong removals = new AtomicLong();
@@ -52,17 +52,22 @@ public final class SessionRoutes {
         }
         if (table.size() > (name.kind().isTemporary() ? MAX_TEMPORARY : MAX_NAMED)) {
             table.entrySet().stream()
-                    .filter(each -> !each.getValue().isSpread())
+                    .filter(each -> !each.getValue().isPartitioned())
                     .findFirst()
                     .map(Map.Entry::getKey)
                     .ifPresent(this::remove);
         }
     }
 
-    /** Keeps the session on its former share if the destination still has it: messages may have been accepted there already. */
+    /**
+     * Keeps the session on its former queue partition if the destination still has it: messages may have been accepted
+     * there already.
+     */
     public synchronized Route continuing(DestinationName name, Route resolved) {
-        Integer former = formerShares.remove(name);
-        return former != null && former < resolved.spread().size() ? resolved.withOwnShare(former) : resolved;
+        Integer former = formerQueuePartitions.remove(name);
+        return former != null && former < resolved.partitionSet().size()
+                ? resolved.withOwnQueuePartition(former)
+                : resolved;
     }
 
     /** The broker has announced another layout. */
@@ -95,9 +100,10 @@ public final class SessionRoutes {
         removals.incrementAndGet();
         Route removed = tableOf(name).remove(name);
         if (removed != null && !name.kind().isTemporary()) {
-            formerShares.put(name, removed.ownShare());
-            if (formerShares.size() > MAX_NAMED) {
-                formerShares.remove(formerShares.keySet().iterator().next());
+            formerQueuePartitions.put(name, removed.ownQueuePartition());
+            if (formerQueuePartitions.size() > MAX_NAMED) {
+                formerQueuePartitions.remove(
+                        formerQueuePartitions.keySet().iterator().next());
             }
         }
         onRejected(name);

@@ -321,14 +321,14 @@ public final class CorduroyConsumer implements QueueReceiver, TopicSubscriber {
 
     /** With the lock held: a thread has taken a message from the buffer, and calls {@link #endFetch} before it shows it. */
     void beginFetch(@Nullable Delivery delivery) {
-        if (delivery != null && delivery.pieces() > 0) {
+        if (delivery != null && delivery.chunks() > 0) {
             fetching.add(delivery);
         }
     }
 
     /** Returns false if the close has given the message back meanwhile. */
     boolean endFetch(Delivery delivery) {
-        if (delivery.pieces() == 0) {
+        if (delivery.chunks() == 0) {
             return true;
         }
         synchronized (deliveries.lock) {
@@ -365,7 +365,7 @@ public final class CorduroyConsumer implements QueueReceiver, TopicSubscriber {
             }
             earlier.discard();
         }
-        return delivery.pieces() == 0 ? null : session.messages.download(delivery);
+        return delivery.chunks() == 0 ? null : session.messages.download(delivery);
     }
 
     private void discardSuspended() {

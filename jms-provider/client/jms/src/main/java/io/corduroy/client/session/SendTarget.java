@@ -2,7 +2,7 @@ package io.corduroy.client.session;
 
 import io.corduroy.client.CorduroyDestination;
 import io.corduroy.client.engine.Route;
-import io.corduroy.client.engine.routing.Names;
+import io.corduroy.client.engine.routing.NameTranslator;
 import io.corduroy.protocol.DestinationName;
 import java.util.List;
 import java.util.OptionalInt;
@@ -17,7 +17,7 @@ final class SendTarget {
     final List<CorduroyDestination> members;
 
     final DestinationName name;
-    final OptionalInt chosenShare;
+    final OptionalInt chosenQueuePartition;
 
     // Guarded by the session's send lock
     @Nullable
@@ -30,6 +30,6 @@ final class SendTarget {
         this.written = written;
         this.members = members;
         this.name = members.get(0).destinationName();
-        this.chosenShare = Names.partitionOf(written.destinationName(), name);
+        this.chosenQueuePartition = NameTranslator.partitionOf(written.destinationName(), name);
     }
 }

@@ -164,7 +164,7 @@ public final class ServerSessionMessages {
 
     /** Returns false if the close has given the message back meanwhile. */
     private boolean endFetch(Loaded loaded) {
-        if (loaded.delivery().pieces() == 0) {
+        if (loaded.delivery().chunks() == 0) {
             return true;
         }
         synchronized (deliveries.lock) {
@@ -181,7 +181,7 @@ public final class ServerSessionMessages {
             loaded.from().putBack(List.of(loaded.delivery()));
             throw new IllegalStateRuntimeException(NO_LISTENER);
         }
-        if (loaded.delivery().pieces() > 0) {
+        if (loaded.delivery().chunks() > 0) {
             synchronized (deliveries.lock) {
                 fetching = loaded;
             }

@@ -89,7 +89,7 @@ final class SessionMessages {
     CorduroyMessage browsedMessageOf(Delivery delivery, CorduroyDestination destination, @Nullable BodyDownload body)
             throws JMSException {
         CorduroyMessage message =
-                delivery.pieces() == 0 ? decoder.decode(delivery.message()) : decodeLarge(delivery, body);
+                delivery.chunks() == 0 ? decoder.decode(delivery.message()) : decodeLarge(delivery, body);
         message.onDelivered(delivery, destination);
         message.setStrictPropertyNames(options.strictPropertyNames());
         return message;

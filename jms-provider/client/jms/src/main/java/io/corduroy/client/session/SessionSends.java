@@ -16,8 +16,8 @@ import io.corduroy.client.link.PendingResponse;
 import io.corduroy.client.message.CorduroyBytesMessage;
 import io.corduroy.client.message.CorduroyMessage;
 import io.corduroy.client.message.ForeignMessages;
-import io.corduroy.client.send.Repeats;
 import io.corduroy.client.send.ScheduleProperties;
+import io.corduroy.client.send.ScheduledRepeats;
 import io.corduroy.client.send.SendCompletions;
 import io.corduroy.client.send.SendWindow;
 import io.corduroy.client.send.SessionRoutes;
@@ -139,7 +139,7 @@ public final class SessionSends {
             throws JMSException {
         commits.awaitPrevious();
         ScheduleProperties.warnOfDifferences(message, to.members, transacted);
-        Repeats repeats = ScheduleProperties.repeats(message);
+        ScheduledRepeats repeats = ScheduleProperties.repeats(message);
         if (to.members.size() == 1 && repeats.count() == 0) {
             sendTo(message, to, Origin.HERE, settings, listener);
         } else {
@@ -150,7 +150,7 @@ public final class SessionSends {
     private void sendToAll(
             Message message,
             SendTarget to,
-            Repeats repeats,
+            ScheduledRepeats repeats,
             SendSettings settings,
             @Nullable CompletionListener listener)
             throws JMSException {
@@ -181,7 +181,7 @@ public final class SessionSends {
     }
 
     /** The send adds the delay of the properties to the time to live, but not to the delivery delay. */
-    private SendSettings ofRepeat(Message message, SendSettings first, Repeats repeats, int repeat)
+    private SendSettings ofRepeat(Message message, SendSettings first, ScheduledRepeats repeats, int repeat)
             throws JMSException {
         long delayMs = ScheduleProperties.delayMs(message, first.deliveryDelayMs(), core.localClockMs());
         return new SendSettings(
@@ -355,17 +355,17 @@ public final class SessionSends {
             to.routeRemovals = removals;
         }
         Route route = to.route;
-        if (to.chosenShare.isEmpty()) {
+        if (to.chosenQueuePartition.isEmpty()) {
             return route.targetFor(name, groupId, message);
         }
-        int share = to.chosenShare.getAsInt();
-        if (share >= route.spread().size()) {
+        int queuePartition = to.chosenQueuePartition.getAsInt();
+        if (queuePartition >= route.partitionSet().size()) {
             throw new InvalidDestinationException(
-                    name + " has no partition " + share + "; it has 0 to "
-                            + (route.spread().size() - 1),
+                    name + " has no partition " + queuePartition + "; it has 0 to "
+                            + (route.partitionSet().size() - 1),
                     ErrorCode.DESTINATION_UNKNOWN.name());
         }
-        return route.targetOf(name, share);
+        return route.targetOf(name, queuePartition);
     }
 
     private Route routeOf(DestinationName name) throws JMSException {

@@ -34,7 +34,7 @@ public final class VmBrokers {
     }
 
     /** Like {@link EmbeddedNodes#open}, but a {@code vm://} broker keeps the directory it was started with. */
-    public static EmbeddedNodes.Share open(EmbeddedNodes nodes, String directory, Map<String, String> options)
+    public static EmbeddedNodes.Handle open(EmbeddedNodes nodes, String directory, Map<String, String> options)
             throws IOException {
         String name = options.getOrDefault("name", "");
         if (!name.startsWith(NAME_PREFIX)) {
@@ -48,44 +48,44 @@ public final class VmBrokers {
                 throw new IOException("the URL asks for a disk, but the embedded broker " + name
                         + " already runs in memory; set broker.persistent=true in the URL that connects first");
             }
-            EmbeddedNodes.Share share = nodes.open(broker.directory(), settings);
-            broker.shares().add(share);
+            EmbeddedNodes.Handle handle = nodes.open(broker.directory(), settings);
+            broker.shares().add(handle);
             if (RUNNING.putIfAbsent(name, broker) == null && directory.isEmpty() && keptOpen) {
                 LOG.warn(
                         "embedded broker {} keeps messages in memory only, until the JVM exits; broker.persistent=true stores them,"
                                 + " and node.keep-open=false discards them with the last connection, as ActiveMQ Classic does",
                         name);
             }
-            return new Handle(broker, share);
+            return new NamedHandle(broker, handle);
         }
     }
 
-    private record Running(String name, String directory, boolean keptOpen, Set<EmbeddedNodes.Share> shares) {}
+    private record Running(String name, String directory, boolean keptOpen, Set<EmbeddedNodes.Handle> shares) {}
 
     /** Frees the name when its broker stops, so that the next URL configures a new one. */
-    private record Handle(Running broker, EmbeddedNodes.Share share) implements EmbeddedNodes.Share {
+    private record NamedHandle(Running broker, EmbeddedNodes.Handle handle) implements EmbeddedNodes.Handle {
         @Override
         public Link<Frame> connect(Loop loop, LinkHandler<Frame> handler) {
-            return share.connect(loop, handler);
+            return handle.connect(loop, handler);
         }
 
         @Override
         public long clockOffsetMs() {
-            return share.clockOffsetMs();
+            return handle.clockOffsetMs();
         }
 
         @Override
         public boolean isRestartable() {
-            return share.isRestartable();
+            return handle.isRestartable();
         }
 
         @Override
         public void close() {
             synchronized (RUNNING) {
-                if (broker.shares().remove(share) && broker.shares().isEmpty() && !broker.keptOpen()) {
+                if (broker.shares().remove(handle) && broker.shares().isEmpty() && !broker.keptOpen()) {
                     RUNNING.remove(broker.name());
                 }
-                share.close();
+                handle.close();
             }
         }
     }

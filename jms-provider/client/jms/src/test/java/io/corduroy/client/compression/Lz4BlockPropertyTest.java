@@ -40,7 +40,8 @@ class Lz4BlockPropertyTest {
 
     @Example
     void longestLengths() throws IOException {
-        for (byte[] plain : new byte[][] {new byte[Chunk.MAX_BYTES], Bodies.noise(1, Chunk.MAX_BYTES)}) {
+        for (byte[] plain :
+                new byte[][] {new byte[CompressedBlock.MAX_BYTES], Bodies.noise(1, CompressedBlock.MAX_BYTES)}) {
             assertThat(inflate(compress(plain), plain.length)).isEqualTo(plain);
         }
     }

@@ -50,18 +50,18 @@ public final class FromAmqp {
      */
     public static OutboundMessage convert(
             ByteBuffer message, @Nullable DestinationName target, long nowMs, Predicate<String> identifiesResend) {
-        Sections sections = new Sections(message);
+        MessageSections sections = new MessageSections(message);
         Header header = sections.header();
         Properties properties = sections.properties();
-        Map<String, @Nullable Object> annotations = sections.scalarsOf(Sections.Type.ANNOTATIONS);
-        Values.require(
+        Map<String, @Nullable Object> annotations = sections.scalarsOf(MessageSections.Type.ANNOTATIONS);
+        ValueScanner.require(
                 target != null || properties.getTo() != null,
                 "a link without a target address needs the field \"to\" in each message");
         OutboundMessage out = new OutboundMessage(
                 target != null ? target : addressOf(properties.getTo(), annotations.get(DESTINATION_KIND)));
         out.bare = target == null
                 && annotations.get(DESTINATION_KIND) == null
-                && Addresses.isBare(properties.getTo(), null);
+                && AddressConverter.isBare(properties.getTo(), null);
         out.persistent = header.isDurable();
         out.priority = header.getPriority() & 0xff;
         out.timestampMs = properties.getCreationTime();
@@ -72,11 +72,11 @@ public final class FromAmqp {
                 milliseconds(annotations, DELIVERY_TIME),
                 Times.plus(nowMs, milliseconds(annotations, "x-opt-delivery-delay")));
         out.deliveryTimeMs = out.deliveryTimeMs > nowMs ? out.deliveryTimeMs : 0;
-        Values.require(
+        ValueScanner.require(
                 Stream.of("repeat", "period", "cron")
                         .noneMatch(name -> annotations.containsKey("x-opt-delivery-" + name)),
                 "x-opt-delivery-repeat, -period and -cron are not supported; use the application properties AMQ_SCHEDULED_REPEAT and AMQ_SCHEDULED_PERIOD");
-        Map<String, @Nullable Object> application = sections.scalarsOf(Sections.Type.APPLICATION_PROPERTIES);
+        Map<String, @Nullable Object> application = sections.scalarsOf(MessageSections.Type.APPLICATION_PROPERTIES);
         application.forEach((name, value) -> copyProperty(name, value, out));
         if (annotations.get(ORIGIN)
                 instanceof String origin) { // or that queue would drop a dead letter that is sent back as a duplicate
@@ -87,19 +87,19 @@ public final class FromAmqp {
                 .ifPresent(address -> out.fields.replyTo(addressOf(address, annotations.get(REPLY_KIND))));
 
         Original original = new Original();
-        for (Sections.Type type : List.of(Sections.Type.ANNOTATIONS, Sections.Type.PROPERTIES)) {
+        for (MessageSections.Type type : List.of(MessageSections.Type.ANNOTATIONS, MessageSections.Type.PROPERTIES)) {
             sections.find(type).ifPresent(part -> original.addBytes(part.whole()));
         }
         keepApplicationProperties(sections, application, original);
-        Bodies.toGateway(
+        AmqpBodyConverter.toGateway(
                 sections.parts.stream().filter(part -> part.type().isBody()).toList(),
-                chosen(Bodies.JMS_TYPES, annotations.get(BODY_TYPE)).orElse(null),
+                chosen(AmqpBodyConverter.JMS_TYPES, annotations.get(BODY_TYPE)).orElse(null),
                 Objects.toString(properties.getContentType(), ""),
                 out.fields,
                 original);
-        sections.entriesOf(Sections.Type.FOOTER); // checks it
-        sections.find(Sections.Type.FOOTER).ifPresent(part -> original.addBytes(part.whole()));
-        String id = properties.getMessageId() == null ? "" : Ids.toText(properties.getMessageId(), true);
+        sections.entriesOf(MessageSections.Type.FOOTER); // checks it
+        sections.find(MessageSections.Type.FOOTER).ifPresent(part -> original.addBytes(part.whole()));
+        String id = properties.getMessageId() == null ? "" : MessageIdConverter.toText(properties.getMessageId(), true);
         // A composite would lose its transaction, and only a client with failover would complete it.
         boolean storedOnce = out.persistent && !out.destination.name().contains(",") && identifiesResend.test(id);
         out.fields.opaque(new ForeignHeader(id, storedOnce, original.encode()).encode());
@@ -108,8 +108,8 @@ public final class FromAmqp {
 
     /** A repeating schedule is left out, or a consumer that forwards the message would multiply it. */
     private static void keepApplicationProperties(
-            Sections sections, Map<String, @Nullable Object> values, Original original) {
-        Sections.Type type = Sections.Type.APPLICATION_PROPERTIES;
+            MessageSections sections, Map<String, @Nullable Object> values, Original original) {
+        MessageSections.Type type = MessageSections.Type.APPLICATION_PROPERTIES;
         if (values.containsKey(VendorProperties.SCHEDULED_REPEAT)
                 || values.containsKey(VendorProperties.SCHEDULED_PERIOD)) {
             List<ByteBuffer> rest = new ArrayList<>();
@@ -124,12 +124,13 @@ public final class FromAmqp {
         if (name.equals("JMSXGroupID")) {
             Optional.ofNullable(value).ifPresent(id -> out.fields.groupId(id.toString()));
         } else if (name.equals("JMSXGroupSeq")) {
-            Values.require(value == null || value.toString().matches("-?\\d{1,10}"), "JMSXGroupSeq must be an integer");
+            ValueScanner.require(
+                    value == null || value.toString().matches("-?\\d{1,10}"), "JMSXGroupSeq must be an integer");
             Optional.ofNullable(value)
                     .ifPresent(number -> out.fields.groupSeq((int) Long.parseLong(number.toString())));
         } else if (value instanceof byte[] bytes) {
             if (name.equals(DuplicateDetection.ARTEMIS_PROPERTY) || name.equals(DuplicateDetection.PROPERTY)) {
-                out.property(name, Ids.toText(new Binary(bytes), false));
+                out.property(name, MessageIdConverter.toText(new Binary(bytes), false));
             }
         } else if (!name.isEmpty()) {
             out.property(name, value instanceof Character ? value.toString() : value);
@@ -138,7 +139,7 @@ public final class FromAmqp {
 
     private static void copyProperties(Properties properties, OutboundMessage out) {
         Optional.ofNullable(properties.getCorrelationId())
-                .ifPresent(id -> out.fields.correlationId(Ids.toText(id, false)));
+                .ifPresent(id -> out.fields.correlationId(MessageIdConverter.toText(id, false)));
         if (properties.getCorrelationId()
                 instanceof Binary id) { // beside the text, which survives being copied to a reply
             out.fields.correlationIdBytes(id.asByteArray());
@@ -150,7 +151,7 @@ public final class FromAmqp {
         }
         given(userOf(properties)).ifPresent(user -> out.property(SenderProperties.USER_ID, user));
         given(properties.getContentType())
-                .filter(type -> !type.equals(Bodies.OCTETS) && !type.equals(Bodies.SERIALIZED))
+                .filter(type -> !type.equals(AmqpBodyConverter.OCTETS) && !type.equals(AmqpBodyConverter.SERIALIZED))
                 .ifPresent(type -> out.property(CONTENT_TYPE, type));
         given(properties.getContentEncoding()).ifPresent(encoding -> out.property(CONTENT_ENCODING, encoding));
         given(properties.getReplyToGroupId()).ifPresent(group -> out.property(REPLY_GROUP, group));
@@ -171,7 +172,8 @@ public final class FromAmqp {
     }
 
     private static DestinationName addressOf(@Nullable String address, @Nullable Object annotation) {
-        return Addresses.parse(address, chosen(Addresses.KINDS, annotation).orElse(Kind.QUEUE));
+        return AddressConverter.parse(
+                address, chosen(AddressConverter.KINDS, annotation).orElse(Kind.QUEUE));
     }
 
     private static <T> Optional<T> chosen(List<T> choices, @Nullable Object annotation) {

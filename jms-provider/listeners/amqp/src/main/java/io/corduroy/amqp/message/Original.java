@@ -25,7 +25,7 @@ final class Original {
     private final ValueWriter steps = new ValueWriter();
 
     void addBytes(ByteBuffer bytes) {
-        steps.writeValue(Scalars.bytesOf(bytes));
+        steps.writeValue(ScalarConverter.bytesOf(bytes));
     }
 
     /** Adds a section without its last bytes, which come from the body. */
@@ -76,7 +76,7 @@ final class Original {
     static void writeValues(ByteBuffer body, boolean named, byte[] codes, GrowingBuffer out) {
         ValueReader in = new ValueReader(body);
         for (int i = 0; i < codes.length; i++) {
-            Scalars.write(codes[i] & 0xff, named && i % 2 == 0 ? in.nextName() : in.nextValue(), out);
+            ScalarConverter.write(codes[i] & 0xff, named && i % 2 == 0 ? in.nextName() : in.nextValue(), out);
         }
     }
 }

@@ -35,10 +35,10 @@ public final class ToAmqp {
     public static List<ByteBuffer> convert(InboundMessage message, long nowMs) throws JMSException {
         try {
             List<ByteBuffer> out = new ArrayList<>();
-            out.add(Values.encode(headerOf(message, nowMs)));
+            out.add(ValueScanner.encode(headerOf(message, nowMs)));
             Original.rebuild(message.head(), message.body())
                     .ifPresentOrElse(
-                            original -> addOriginal(message, new Sections(original), out),
+                            original -> addOriginal(message, new MessageSections(original), out),
                             () -> addConverted(message, out));
             return out;
         } catch (IllegalArgumentException | MalformedMessageException e) {
@@ -71,7 +71,7 @@ public final class ToAmqp {
 
     /** Writes a section of the sent entries, less the dropped keys, and the added ones. */
     static void addMap(
-            Sections.Type type,
+            MessageSections.Type type,
             List<ByteBuffer> sent,
             Set<String> dropped,
             Map<String, ? extends @Nullable Object> added,
@@ -79,22 +79,23 @@ public final class ToAmqp {
         GrowingBuffer content = new GrowingBuffer();
         int count = 2 * added.size();
         for (int i = 0; i < sent.size(); i += 2) {
-            if (!Values.isScalar(sent.get(i)) || !dropped.contains(String.valueOf(Values.decode(sent.get(i))))) {
+            if (!ValueScanner.isScalar(sent.get(i))
+                    || !dropped.contains(String.valueOf(ValueScanner.decode(sent.get(i))))) {
                 content.add(sent.get(i));
                 content.add(sent.get(i + 1));
                 count += 2;
             }
         }
         added.forEach((name, value) -> {
-            if (type == Sections.Type.ANNOTATIONS) {
-                Scalars.write(SHORT_SYMBOL, name, content);
+            if (type == MessageSections.Type.ANNOTATIONS) {
+                ScalarConverter.write(SHORT_SYMBOL, name, content);
             } else {
-                Scalars.write(name, content);
+                ScalarConverter.write(name, content);
             }
-            Scalars.write(value, content);
+            ScalarConverter.write(value, content);
         });
         if (count > 0) {
-            out.add(Sections.start(type, Values.MAP, content.size(), count));
+            out.add(MessageSections.start(type, ValueScanner.MAP, content.size(), count));
             out.add(content.take());
         }
     }
@@ -103,20 +104,20 @@ public final class ToAmqp {
      * The bare message changes only if its user is not the checked one, if it is a scheduled repeat and needs its own ID, or if an
      * expiry that no longer applies would make clients discard it.
      */
-    private static void addOriginal(InboundMessage message, Sections sections, List<ByteBuffer> out) {
+    private static void addOriginal(InboundMessage message, MessageSections sections, List<ByteBuffer> out) {
         Map<String, Object> added = annotationsOf(message);
         if (added.isEmpty()) {
-            sections.find(Sections.Type.ANNOTATIONS).ifPresent(part -> out.add(part.whole()));
+            sections.find(MessageSections.Type.ANNOTATIONS).ifPresent(part -> out.add(part.whole()));
         } else {
             addMap(
-                    Sections.Type.ANNOTATIONS,
-                    sections.entriesOf(Sections.Type.ANNOTATIONS),
+                    MessageSections.Type.ANNOTATIONS,
+                    sections.entriesOf(MessageSections.Type.ANNOTATIONS),
                     added.keySet(),
                     added,
                     out);
         }
         String user = userOf(message);
-        List<ByteBuffer> application = sections.entriesOf(Sections.Type.APPLICATION_PROPERTIES);
+        List<ByteBuffer> application = sections.entriesOf(MessageSections.Type.APPLICATION_PROPERTIES);
         List<String> claimed = usersIn(application);
         boolean falseClaim = !claimed.stream().allMatch(user::equals);
         Properties properties = sections.properties();
@@ -127,17 +128,17 @@ public final class ToAmqp {
         boolean isRepeat = properties.getMessageId() != null
                 && ForeignHeader.messageIdOf(message.head()).isEmpty();
         if (isRepeat) {
-            properties.setMessageId(Ids.ofText(message.messageId()));
+            properties.setMessageId(MessageIdConverter.ofText(message.messageId()));
         }
         if (outlived || !namesUser || isRepeat) {
-            out.add(Values.encode(withUserAndExpiry(properties, message)));
+            out.add(ValueScanner.encode(withUserAndExpiry(properties, message)));
         } else {
-            sections.find(Sections.Type.PROPERTIES).ifPresent(part -> out.add(part.whole()));
+            sections.find(MessageSections.Type.PROPERTIES).ifPresent(part -> out.add(part.whole()));
         }
-        for (Sections.Part part : sections.parts) {
-            if (part.type() == Sections.Type.APPLICATION_PROPERTIES && falseClaim) {
+        for (MessageSections.Part part : sections.parts) {
+            if (part.type() == MessageSections.Type.APPLICATION_PROPERTIES && falseClaim) {
                 addMap(part.type(), application, Set.of(SenderProperties.USER_ID), Map.of(), out);
-            } else if (part.type().compareTo(Sections.Type.PROPERTIES) > 0) {
+            } else if (part.type().compareTo(MessageSections.Type.PROPERTIES) > 0) {
                 out.add(part.whole());
             }
         }
@@ -147,10 +148,10 @@ public final class ToAmqp {
     private static List<String> usersIn(List<ByteBuffer> entries) {
         List<String> users = new ArrayList<>();
         for (int i = 0; i < entries.size(); i += 2) {
-            if (Values.isScalar(entries.get(i))
-                    && Values.payloadOf(entries.get(i)).equals(USER_KEY)) {
+            if (ValueScanner.isScalar(entries.get(i))
+                    && ValueScanner.payloadOf(entries.get(i)).equals(USER_KEY)) {
                 ByteBuffer value = entries.get(i + 1);
-                users.add(Values.isScalar(value) ? String.valueOf(Values.decode(value)) : "(nested)");
+                users.add(ValueScanner.isScalar(value) ? String.valueOf(ValueScanner.decode(value)) : "(nested)");
             }
         }
         return users;
@@ -170,41 +171,43 @@ public final class ToAmqp {
     private static void addConverted(InboundMessage message, List<ByteBuffer> out) {
         EncodedMessage head = message.head();
         Map<String, Object> annotations = annotationsOf(message);
-        annotations.put(FromAmqp.BODY_TYPE, (byte) Bodies.JMS_TYPES.indexOf(head.bodyType()));
+        annotations.put(FromAmqp.BODY_TYPE, (byte) AmqpBodyConverter.JMS_TYPES.indexOf(head.bodyType()));
         annotations.put(FromAmqp.DESTINATION_KIND, (byte)
-                Addresses.KINDS.indexOf(message.destination().kind()));
-        head.replyTo().ifPresent(to -> annotations.put(FromAmqp.REPLY_KIND, (byte) Addresses.KINDS.indexOf(to.kind())));
+                AddressConverter.KINDS.indexOf(message.destination().kind()));
+        head.replyTo()
+                .ifPresent(
+                        to -> annotations.put(FromAmqp.REPLY_KIND, (byte) AddressConverter.KINDS.indexOf(to.kind())));
         if (message.delivery().deliveryTimeMs() > message.delivery().timestampMs()) {
             annotations.put(FromAmqp.DELIVERY_TIME, message.delivery().deliveryTimeMs());
         }
-        addMap(Sections.Type.ANNOTATIONS, List.of(), Set.of(), annotations, out);
+        addMap(MessageSections.Type.ANNOTATIONS, List.of(), Set.of(), annotations, out);
 
         Map<String, @Nullable Object> application = message.properties();
         application.remove(SenderProperties.USER_ID);
         Properties properties = new Properties()
-                .setMessageId(Ids.ofText(wellFormed(message.messageId())))
-                .setTo(wellFormed(Addresses.text(message.destination())))
+                .setMessageId(MessageIdConverter.ofText(wellFormed(message.messageId())))
+                .setTo(wellFormed(AddressConverter.text(message.destination())))
                 .setCreationTime(message.delivery().timestampMs());
         head.correlationId()
                 .map(ToAmqp::wellFormed)
-                .map(Ids::ofText)
+                .map(MessageIdConverter::ofText)
                 .or(() -> head.correlationIdBytes().map(Binary::new))
                 .ifPresent(properties::setCorrelationId);
-        head.replyTo().map(Addresses::text).map(ToAmqp::wellFormed).ifPresent(properties::setReplyTo);
+        head.replyTo().map(AddressConverter::text).map(ToAmqp::wellFormed).ifPresent(properties::setReplyTo);
         head.type().map(ToAmqp::wellFormed).ifPresent(properties::setSubject);
         head.groupId().map(ToAmqp::wellFormed).ifPresent(properties::setGroupId);
         head.groupSeq().ifPresent(sequence -> properties.setGroupSequence(Integer.toUnsignedLong(sequence)));
         String usual = head.bodyType() == BodyType.OBJECT
-                ? Bodies.SERIALIZED
-                : head.bodyType() == BodyType.BYTES ? Bodies.OCTETS : null;
+                ? AmqpBodyConverter.SERIALIZED
+                : head.bodyType() == BodyType.BYTES ? AmqpBodyConverter.OCTETS : null;
         properties.setContentType(application.remove(FromAmqp.CONTENT_TYPE) instanceof String type ? type : usual);
         properties.setContentEncoding(
                 application.remove(FromAmqp.CONTENT_ENCODING) instanceof String encoding ? encoding : null);
         properties.setReplyToGroupId(
                 application.remove(FromAmqp.REPLY_GROUP) instanceof String group ? wellFormed(group) : null);
-        out.add(Values.encode(withUserAndExpiry(properties, message)));
-        addMap(Sections.Type.APPLICATION_PROPERTIES, List.of(), Set.of(), application, out);
-        out.addAll(Bodies.toAmqp(head, message.body()));
+        out.add(ValueScanner.encode(withUserAndExpiry(properties, message)));
+        addMap(MessageSections.Type.APPLICATION_PROPERTIES, List.of(), Set.of(), application, out);
+        out.addAll(AmqpBodyConverter.toAmqp(head, message.body()));
     }
 
     /** The library refuses half a surrogate pair, as in a text that an application has cut. */

@@ -20,30 +20,30 @@ final class ValueCount {
         long count = 0;
         for (ByteBuffer in = value.duplicate(); in.hasRemaining(); ) {
             count += skipOne(in);
-            Values.require(
+            ValueScanner.require(
                     count <= MAX, "a frame's fields, or a message's properties section, may have " + MAX + " values");
         }
     }
 
     /** Moves past a scalar or an array, or into a list or map. Returns how many values that announces. */
     private static long skipOne(ByteBuffer in) {
-        int code = (int) Values.unsigned(in, 1);
+        int code = (int) ValueScanner.unsigned(in, 1);
         if (code == 0) {
             return 1;
         } else if (code < FIRST_COMPOUND) {
-            Values.skip(in, code);
+            ValueScanner.skip(in, code);
             return 0;
         }
-        Values.unsigned(in, Values.widthOf(code));
-        long elements = Values.unsigned(in, Values.widthOf(code));
+        ValueScanner.unsigned(in, ValueScanner.widthOf(code));
+        long elements = ValueScanner.unsigned(in, ValueScanner.widthOf(code));
         if (code >= FIRST_ARRAY && elements <= MAX) {
-            int elementCode = (int) Values.unsigned(in, 1);
+            int elementCode = (int) ValueScanner.unsigned(in, 1);
             if (elementCode == 0 || elementCode >= FIRST_COMPOUND) { // no standard field has such an array
                 elements += in.remaining();
                 in.position(in.limit());
             } else {
                 for (int i = 0; i < elements; i++) {
-                    Values.skip(in, elementCode);
+                    ValueScanner.skip(in, elementCode);
                 }
             }
         }

@@ -185,21 +185,23 @@ class ConversionTest {
     void halfASurrogatePairLeavesAsValidText() throws JMSException {
         String cut = "a\ud83d";
 
-        Sections out =
+        MessageSections out =
                 delivered(new MessageFields().type(cut).property(cut, cut + "b").text(cut));
 
         assertThat(out.properties().getSubject()).startsWith("a");
-        assertThat(out.entriesOf(Sections.Type.APPLICATION_PROPERTIES))
+        assertThat(out.entriesOf(MessageSections.Type.APPLICATION_PROPERTIES))
                 .hasSize(2)
-                .map(Values::payloadOf)
+                .map(ValueScanner::payloadOf)
                 .allMatch(Utf8::isValid);
-        assertThat(out.scalarsOf(Sections.Type.APPLICATION_PROPERTIES).toString())
+        assertThat(out.scalarsOf(MessageSections.Type.APPLICATION_PROPERTIES).toString())
                 .endsWith("b}");
-        assertThat(Values.payloadOf(out.find(Sections.Type.VALUE).orElseThrow().value()))
+        assertThat(ValueScanner.payloadOf(
+                        out.find(MessageSections.Type.VALUE).orElseThrow().value()))
                 .matches(Utf8::isValid);
     }
 
-    private static Sections delivered(MessageFields fields) throws JMSException {
-        return new Sections(ByteBuffer.wrap(HEX.parseHex(new Stored(MessageEncoder.encode(fields)).delivered())));
+    private static MessageSections delivered(MessageFields fields) throws JMSException {
+        return new MessageSections(
+                ByteBuffer.wrap(HEX.parseHex(new Stored(MessageEncoder.encode(fields)).delivered())));
     }
 }

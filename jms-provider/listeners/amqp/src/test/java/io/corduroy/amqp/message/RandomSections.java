@@ -30,7 +30,10 @@ record RandomSections(Random random) {
                 switch (index) {
                     case 0, 5 -> pick(text(1), binary(), "98" + bytes(16), "80" + bytes(8), "5307", "44");
                     case 1 -> "a000";
-                    case 6, 7 -> sized(3, pick("", "None", "text/plain", Bodies.OCTETS, Bodies.SERIALIZED));
+                    case 6, 7 ->
+                        sized(
+                                3,
+                                pick("", "None", "text/plain", AmqpBodyConverter.OCTETS, AmqpBodyConverter.SERIALIZED));
                     case 8 -> "830000000000000000";
                     case 9 -> "83" + bytes(8);
                     case 11 -> pick("43", "70" + bytes(4));

@@ -29,7 +29,7 @@ record Stored(ByteBuffer bytes) {
     static String hex(Object... values) {
         StringBuilder all = new StringBuilder();
         for (Object value : values) {
-            all.append(HEX.formatHex(Scalars.bytesOf(Values.encode(value))));
+            all.append(HEX.formatHex(ScalarConverter.bytesOf(ValueScanner.encode(value))));
         }
         return all.toString();
     }
@@ -45,7 +45,7 @@ record Stored(ByteBuffer bytes) {
         ToAmqp.convert(new InboundMessage(delivery, view(), view().body().asReadOnlyBuffer(), QUEUE), 1)
                 .forEach(out::add);
         ByteBuffer all = out.take();
-        Values.next(all);
-        return HEX.formatHex(Scalars.bytesOf(all));
+        ValueScanner.next(all);
+        return HEX.formatHex(ScalarConverter.bytesOf(all));
     }
 }

@@ -5,10 +5,10 @@ import java.util.StringJoiner;
 
 /** Turns the attributes of a new queue into the options of a name. Each is nullable, and older clients omit the last ones. */
 final class QueueOptions {
-    private final WireInput in;
+    private final CoreInput in;
     private final StringJoiner changed = new StringJoiner("&");
 
-    QueueOptions(WireInput in) {
+    QueueOptions(CoreInput in) {
         this.in = in;
     }
 

@@ -4,7 +4,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import org.jspecify.annotations.Nullable;
 
-/** Writes what {@link WireInput} reads. */
+/** Writes what {@link CoreInput} reads. */
 public final class WireOutput {
     private ByteBuffer out;
 
@@ -77,16 +77,16 @@ public final class WireOutput {
         return this;
     }
 
-    /** See {@link WireInput#readText}. */
+    /** See {@link CoreInput#readText}. */
     public WireOutput writeNullableText(@Nullable String text) {
         return text == null ? writeBoolean(false) : writeBoolean(true).writeText(text);
     }
 
     WireOutput writeString(String text) {
         writeInt(text.length());
-        if (text.length() >= WireInput.MANY_CHARS) {
+        if (text.length() >= CoreInput.MANY_CHARS) {
             return writeText(text);
-        } else if (text.length() < WireInput.FEW_CHARS) {
+        } else if (text.length() < CoreInput.FEW_CHARS) {
             text.chars().forEach(this::writeShort);
             return this;
         }

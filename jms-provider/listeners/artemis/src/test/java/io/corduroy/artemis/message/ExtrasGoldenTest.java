@@ -2,7 +2,7 @@ package io.corduroy.artemis.message;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.corduroy.artemis.wire.WireMessage;
+import io.corduroy.artemis.wire.CoreWireMessage;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.message.EncodedMessage;
 import io.corduroy.protocol.message.ForeignHeader;
@@ -44,7 +44,7 @@ class ExtrasGoldenTest {
 
     @Test
     void readsTheStoredBytes() throws Exception {
-        Extras extras = Extras.of(new ForeignHeader("", false, STORED));
+        CoreExtraFields extras = CoreExtraFields.of(new ForeignHeader("", false, STORED));
         Map<String, @Nullable Object> properties = new LinkedHashMap<>();
 
         extras.addPropertiesTo(properties);
@@ -67,8 +67,8 @@ class ExtrasGoldenTest {
         Map<String, @Nullable Object> properties = new LinkedHashMap<>();
 
         ForeignHeader header =
-                stored(new WireMessage(0, "q", null, (byte) 4, true, 0, 1, 4, Map.of("JMSReplyTo", "r"), chunks));
-        Extras extras = Extras.of(new ForeignHeader("", false, golden));
+                stored(new CoreWireMessage(0, "q", null, (byte) 4, true, 0, 1, 4, Map.of("JMSReplyTo", "r"), chunks));
+        CoreExtraFields extras = CoreExtraFields.of(new ForeignHeader("", false, golden));
         extras.addPropertiesTo(properties);
 
         assertThat(header.data()).isEqualTo(golden);
@@ -81,13 +81,14 @@ class ExtrasGoldenTest {
             throws JMSException {
         Map<String, @Nullable Object> routed = new LinkedHashMap<>(properties);
         routed.put("_AMQ_ROUTING_TYPE", (byte) 1);
-        return stored(new WireMessage(
+        return stored(new CoreWireMessage(
                 0, "q", new UUID(1, 2), (byte) type, true, 0, timestampMs, 4, routed, ByteBuffer.allocate(1)));
     }
 
-    private static ForeignHeader stored(WireMessage message) throws JMSException {
+    private static ForeignHeader stored(CoreWireMessage message) throws JMSException {
         DestinationName queue = new DestinationName(DestinationName.Kind.QUEUE, "q");
-        return ForeignHeader.of(EncodedMessage.of(MessageEncoder.encode(Messages.toGateway(message, queue, 99).fields)))
+        return ForeignHeader.of(EncodedMessage.of(
+                        MessageEncoder.encode(CoreMessageConverter.toGateway(message, queue, 99).fields)))
                 .orElseThrow();
     }
 

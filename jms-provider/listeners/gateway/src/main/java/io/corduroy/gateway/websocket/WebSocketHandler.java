@@ -57,7 +57,7 @@ final class WebSocketHandler implements LinkHandler<ByteBuffer> {
     }
 
     private final Shared shared;
-    private @Nullable Handshake handshake;
+    private @Nullable WebSocketHandshake handshake;
     private @Nullable Upgraded upgraded;
     private int chargedBytes;
     private boolean malformed;
@@ -68,7 +68,7 @@ final class WebSocketHandler implements LinkHandler<ByteBuffer> {
 
     @Override
     public void onOpen(Link<ByteBuffer> socket) {
-        handshake = new Handshake(shared.origins, shared.adapters.keySet());
+        handshake = new WebSocketHandshake(shared.origins, shared.adapters.keySet());
     }
 
     @Override
@@ -89,22 +89,22 @@ final class WebSocketHandler implements LinkHandler<ByteBuffer> {
         }
     }
 
-    private void readRequest(Link<ByteBuffer> socket, Handshake request, ByteBuffer in) {
-        Optional<Handshake.Response> response = request.read(in);
+    private void readRequest(Link<ByteBuffer> socket, WebSocketHandshake request, ByteBuffer in) {
+        Optional<WebSocketHandshake.Response> response = request.read(in);
         if (response.isPresent()) {
             respond(socket, response.get());
         } else if (!charge(request.unfinishedBytes()) && chargedBytes > FREE_BYTES) {
             respond(
                     socket,
-                    Handshake.Response.refusal(
-                            Handshake.Status.UNAVAILABLE,
+                    WebSocketHandshake.Response.refusal(
+                            WebSocketHandshake.Status.UNAVAILABLE,
                             "the memory for unfinished logins is used up; try again later"));
         }
     }
 
-    private void respond(Link<ByteBuffer> socket, Handshake.Response response) {
+    private void respond(Link<ByteBuffer> socket, WebSocketHandshake.Response response) {
         dropRequest();
-        if (response.status() != Handshake.Status.UPGRADED) {
+        if (response.status() != WebSocketHandshake.Status.UPGRADED) {
             shared.refusals.refused(socket.peer(), response.status(), response.detail());
             socket.closeAfter(response.bytes(), response.detail());
             return;

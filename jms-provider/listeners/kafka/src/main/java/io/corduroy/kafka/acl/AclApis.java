@@ -1,7 +1,7 @@
 package io.corduroy.kafka.acl;
 
 import io.corduroy.broker.access.Right;
-import io.corduroy.kafka.api.Apis;
+import io.corduroy.kafka.api.ApiTable;
 import io.corduroy.kafka.api.Call;
 import io.corduroy.kafka.api.Futures;
 import io.corduroy.kafka.api.KafkaErrors;
@@ -51,7 +51,7 @@ public final class AclApis {
 
     private AclApis() {}
 
-    public static void register(Apis apis) {
+    public static void register(ApiTable apis) {
         apis.add(ApiKeys.DESCRIBE_ACLS, 1, 3, DescribeAclsRequestData.class, AclApis::describe);
         apis.add(ApiKeys.CREATE_ACLS, 1, 3, CreateAclsRequestData.class, AclApis::create);
         apis.add(ApiKeys.DELETE_ACLS, 1, 3, DeleteAclsRequestData.class, AclApis::delete);
@@ -168,7 +168,7 @@ public final class AclApis {
                         Errors.INVALID_REQUEST,
                         "the rule also applies to queues; remove it with \"corduroy acl revoke\""))
                 : change(call, AdminVerb.ACL_REVOKE, grantee, rights);
-        return outcome.thenApply(error -> Grants.bindings(grantee, rights).stream()
+        return outcome.thenApply(error -> AclGrants.bindings(grantee, rights).stream()
                 .map(binding -> DeleteAclsResponse.matchingAcl(binding, error))
                 .toList());
     }
@@ -186,7 +186,7 @@ public final class AclApis {
                         AclPermissionType.fromCode(filter.permissionType())));
     }
 
-    private static CompletableFuture<Grants> read(Call call, int entries) {
+    private static CompletableFuture<AclGrants> read(Call call, int entries) {
         if (entries > MAX_ENTRIES) {
             throw Errors.INVALID_REQUEST.exception("the request has more than " + MAX_ENTRIES + " entries");
         }
@@ -203,7 +203,7 @@ public final class AclApis {
                     if (failure != null) {
                         throw errorOf(failure).exception();
                     }
-                    return new Grants(rows);
+                    return new AclGrants(rows);
                 });
     }
 

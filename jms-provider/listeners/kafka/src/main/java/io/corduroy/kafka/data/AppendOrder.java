@@ -8,8 +8,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /**
- * Submits the batches of one connection in the order of their arrival, although each may have to wait for its share to open. A
- * batch that meets a deleted share goes to the topic that has taken the name, and no later batch overtakes it.
+ * Submits the batches of one connection in the order of their arrival, although each may have to wait for its stream
+ * partition to open. A batch that meets a deleted stream partition goes to the topic that has taken the name, and no
+ * later batch overtakes it.
  */
 final class AppendOrder {
 
@@ -32,15 +33,15 @@ final class AppendOrder {
         String key = partition + " " + topic;
         Sent previous = latestByPartition.get(key);
         CompletableFuture<?> earlier = previous == null ? Futures.done() : previous.done();
-        CompletableFuture<PartitionAddress> opening = OpenShares.open(call, topic, partition);
-        boolean sameShare = previous == null || previous.opening() == opening;
-        Function<Throwable, CompletableFuture<T>> repeat = failure -> OpenShares.isDeleted(failure)
-                ? repeat(earlier, OpenShares.reopen(call, topic, partition, opening), submit)
+        CompletableFuture<PartitionAddress> opening = OpenStreamPartitions.open(call, topic, partition);
+        boolean sameQueuePartition = previous == null || previous.opening() == opening;
+        Function<Throwable, CompletableFuture<T>> repeat = failure -> OpenStreamPartitions.isDeleted(failure)
+                ? repeat(earlier, OpenStreamPartitions.reopen(call, topic, partition, opening), submit)
                 : CompletableFuture.failedFuture(failure);
         CompletableFuture<CompletableFuture<T>> submission = CompletableFuture.allOf(
-                        submitted, opening, sameShare ? Futures.done() : earlier)
-                .handle((ready, failure) ->
-                        opening.thenCompose(share -> submit.apply(share).exceptionallyCompose(repeat)));
+                        submitted, opening, sameQueuePartition ? Futures.done() : earlier)
+                .handle((ready, failure) -> opening.thenCompose(
+                        queuePartition -> submit.apply(queuePartition).exceptionallyCompose(repeat)));
         submitted = submission;
         CompletableFuture<T> response = submission.thenCompose(Function.identity());
         Sent sent = new Sent(opening, CompletableFuture.allOf(earlier, response).exceptionally(failure -> null));

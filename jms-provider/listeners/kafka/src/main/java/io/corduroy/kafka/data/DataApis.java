@@ -1,13 +1,13 @@
 package io.corduroy.kafka.data;
 
-import io.corduroy.kafka.api.Apis;
+import io.corduroy.kafka.api.ApiTable;
 import io.corduroy.kafka.api.Call;
 import io.corduroy.kafka.record.StoredBatch;
 import io.corduroy.kafka.topic.TopicIds;
 import io.corduroy.server.config.KafkaSettings;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.heap.Heap;
-import io.corduroy.server.heap.Share;
+import io.corduroy.server.heap.HeapLimit;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import org.apache.kafka.common.message.FetchRequestData;
@@ -27,14 +27,14 @@ public final class DataApis {
 
     private DataApis() {}
 
-    public static void register(Apis apis, NodeConfig config) {
+    public static void register(ApiTable apis, NodeConfig config) {
         Heap heap = Heap.of(config);
         ProduceHandler produce = new ProduceHandler(Math.toIntExact(config.get(KafkaSettings.MAX_REQUEST_SIZE)), (int)
                 Math.min(StoredBatch.MAX_MESSAGE_BYTES, heap.bytes() / EXPANDED_HEAP_PART));
         // Clients use version 3 or later, but librdkafka compresses only if version 0 is advertised.
         // Version 12 lets a Produce request add its partition to a transaction (KIP-890).
         apis.add(ApiKeys.PRODUCE, 0, 11, ProduceRequestData.class, produce);
-        int batches = (int) (heap.bytes(Share.KAFKA_READ_AHEAD) / PartitionFetch.MAX_BYTES);
+        int batches = (int) (heap.bytes(HeapLimit.KAFKA_READ_AHEAD) / PartitionFetch.MAX_BYTES);
         Semaphore permits = new Semaphore(batches);
         BufferPool pool = new BufferPool(Math.min(batches, MAX_POOLED_BUFFERS));
         apis.add(ApiKeys.FETCH, 4, 18, FetchRequestData.class, (call, request) -> {

@@ -47,23 +47,30 @@ final class EpochEndsHandler implements ApiHandler<OffsetForLeaderEpochRequestDa
     private static CompletableFuture<EpochEndOffset> find(Call call, String topic, OffsetForLeaderPartition wanted) {
         EpochEndOffset result = new EpochEndOffset().setPartition(wanted.partition());
         int epoch = wanted.leaderEpoch();
-        return OpenShares.use(
+        return OpenStreamPartitions.use(
                         call,
                         topic,
                         wanted.partition(),
                         wanted.currentLeaderEpoch(),
-                        share -> call.session()
+                        queuePartition -> call.session()
                                 .request(
-                                        share.logPartition(),
+                                        queuePartition.logPartition(),
                                         ServerFrame.OffsetFound.class,
                                         id -> new ClientFrame.FindOffset(
-                                                share.logPartition(), id, share.destinationId(), Streams.LATEST, true))
+                                                queuePartition.logPartition(),
+                                                id,
+                                                queuePartition.destinationId(),
+                                                Streams.LATEST,
+                                                true))
                                 .thenApply(found -> epoch < 0
                                         ? result
                                         : result.setLeaderEpoch(epoch)
                                                 .setEndOffset(
-                                                        epoch == share.leaderEpoch(call) ? found.endOffset() : NO_END)))
-                .exceptionally(failure -> result.setErrorCode(
-                        OpenShares.onFailure(call, topic, failure).error().code()));
+                                                        epoch == queuePartition.leaderEpoch(call)
+                                                                ? found.endOffset()
+                                                                : NO_END)))
+                .exceptionally(failure -> result.setErrorCode(OpenStreamPartitions.onFailure(call, topic, failure)
+                        .error()
+                        .code()));
     }
 }

@@ -44,19 +44,19 @@ final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequestData> {
         if (timestampMs < Streams.HIGHEST_TIMESTAMP) {
             return CompletableFuture.completedFuture(result.setErrorCode(Errors.UNSUPPORTED_VERSION.code()));
         }
-        return OpenShares.use(
+        return OpenStreamPartitions.use(
                         call,
                         topic,
                         wanted.partitionIndex(),
                         wanted.currentLeaderEpoch(),
-                        share -> call.session()
+                        queuePartition -> call.session()
                                 .request(
-                                        share.logPartition(),
+                                        queuePartition.logPartition(),
                                         ServerFrame.OffsetFound.class,
                                         id -> new ClientFrame.FindOffset(
-                                                share.logPartition(),
+                                                queuePartition.logPartition(),
                                                 id,
-                                                share.destinationId(),
+                                                queuePartition.destinationId(),
                                                 timestampMs,
                                                 uncommitted))
                                 .thenApply(found ->
@@ -67,9 +67,10 @@ final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequestData> {
                                                         .setLeaderEpoch(
                                                                 call.version() < FIRST_EPOCH_VERSION
                                                                         ? LeaderEpochs.NONE
-                                                                        : share.leaderEpoch(call))))
-                .exceptionally(failure -> result.setErrorCode(
-                        OpenShares.onFailure(call, topic, failure).error().code()));
+                                                                        : queuePartition.leaderEpoch(call))))
+                .exceptionally(failure -> result.setErrorCode(OpenStreamPartitions.onFailure(call, topic, failure)
+                        .error()
+                        .code()));
     }
 
     /** All records are local. A question about remote storage has no result, but the same errors as any other. */

@@ -41,12 +41,12 @@ final class NextFetches {
 
     /** Starts a read, unless a limit is reached. */
     void prepare(
-            PartitionAddress share,
+            PartitionAddress queuePartition,
             long offset,
             boolean uncommitted,
             int maxBytes,
             Function<KafkaBatchSink, CompletableFuture<Fetched>> read) {
-        discard(share);
+        discard(queuePartition);
         if (prepared.size() < MAX_BATCHES && permits.tryAcquire()) {
             FetchedBatch batch = emptyBatch(offset);
             CompletableFuture<?> filled = Futures.attempt(() -> read.apply(batch.sink(maxBytes)))
@@ -56,19 +56,20 @@ final class NextFetches {
                         batch.build(); // computes the checksum before the client waits for it
                     });
             prepared.put(
-                    share,
-                    new Prepared(offset, uncommitted, batch, filled, loop.schedule(KEEP_MS, () -> discard(share))));
+                    queuePartition,
+                    new Prepared(
+                            offset, uncommitted, batch, filled, loop.schedule(KEEP_MS, () -> discard(queuePartition))));
         }
     }
 
     /** The batch that was prepared for this offset and isolation level, or an empty one. The caller releases it. */
-    CompletableFuture<FetchedBatch> take(PartitionAddress share, long offset, boolean uncommitted) {
-        Prepared found = prepared.get(share);
+    CompletableFuture<FetchedBatch> take(PartitionAddress queuePartition, long offset, boolean uncommitted) {
+        Prepared found = prepared.get(queuePartition);
         if (found == null || found.offset() != offset || found.uncommitted() != uncommitted) {
-            discard(share);
+            discard(queuePartition);
             return CompletableFuture.completedFuture(emptyBatch(offset));
         }
-        remove(share, found);
+        remove(queuePartition, found);
         return found.filled().handle((filled, failure) -> {
             if (failure != null) {
                 found.batch().release();
@@ -77,16 +78,16 @@ final class NextFetches {
         });
     }
 
-    private void discard(PartitionAddress share) {
-        Prepared found = prepared.get(share);
+    private void discard(PartitionAddress queuePartition) {
+        Prepared found = prepared.get(queuePartition);
         if (found != null) {
-            remove(share, found);
+            remove(queuePartition, found);
             found.batch().release();
         }
     }
 
-    private void remove(PartitionAddress share, Prepared found) {
-        prepared.remove(share);
+    private void remove(PartitionAddress queuePartition, Prepared found) {
+        prepared.remove(queuePartition);
         found.expiry().cancel();
         permits.release();
     }

@@ -88,22 +88,27 @@ final class PartitionFetch {
         }
         return topic.isEmpty() && isById()
                 ? CompletableFuture.failedFuture(Errors.UNKNOWN_TOPIC_ID.exception())
-                : OpenShares.use(call, topic, result.partitionIndex(), clientEpoch, share -> read(share, bytes));
+                : OpenStreamPartitions.use(
+                        call,
+                        topic,
+                        result.partitionIndex(),
+                        clientEpoch,
+                        queuePartition -> read(queuePartition, bytes));
     }
 
-    private CompletableFuture<Fetched> read(PartitionAddress share, int bytes) {
-        if (isById() && !share.topicId().equals(topicId)) {
+    private CompletableFuture<Fetched> read(PartitionAddress queuePartition, int bytes) {
+        if (isById() && !queuePartition.topicId().equals(topicId)) {
             return CompletableFuture.failedFuture(
                     new RequestFailure(ErrorCode.DESTINATION_UNKNOWN, "the topic has been created again"));
         }
-        opened = share;
+        opened = queuePartition;
         askedBytes = bytes;
-        discardPrepared(); // of a deleted share
+        discardPrepared(); // of a deleted stream partition
         if (bytes == 0 || batch.sizeBytes() > 0) {
             return request(bytes, 0);
         }
         // Even with a prepared batch, the broker checks leadership, rights and retention.
-        return ahead.take(share, batch.nextOffset(), uncommitted).thenCompose(ready -> {
+        return ahead.take(queuePartition, batch.nextOffset(), uncommitted).thenCompose(ready -> {
             prepared = ready;
             if (released || ready.sizeBytes() == 0 || ready.sizeBytes() > bytes) {
                 discardPrepared();
@@ -127,15 +132,15 @@ final class PartitionFetch {
     }
 
     private CompletableFuture<Fetched> request(int reader, int bytes, int waitMs, Optional<KafkaBatchSink> sink) {
-        PartitionAddress share = Objects.requireNonNull(opened);
+        PartitionAddress queuePartition = Objects.requireNonNull(opened);
         return call.session()
                 .request(
-                        share.logPartition(),
+                        queuePartition.logPartition(),
                         Fetched.class,
                         id -> new ClientFrame.Read(
-                                share.logPartition(),
+                                queuePartition.logPartition(),
                                 id,
-                                share.destinationId(),
+                                queuePartition.destinationId(),
                                 reader,
                                 batch.nextOffset(),
                                 bytes,
@@ -187,9 +192,9 @@ final class PartitionFetch {
     }
 
     void fail(Throwable failure) {
-        Errors error = OpenShares.onFailure(call, topic, failure).error();
+        Errors error = OpenStreamPartitions.onFailure(call, topic, failure).error();
         // A Java consumer throws IllegalStateException if a Fetch calls a topic invalid. Its metadata says so instead.
-        if (OpenShares.isDeleted(failure) || error == Errors.INVALID_TOPIC_EXCEPTION) {
+        if (OpenStreamPartitions.isDeleted(failure) || error == Errors.INVALID_TOPIC_EXCEPTION) {
             error = isById() ? Errors.UNKNOWN_TOPIC_ID : Errors.UNKNOWN_TOPIC_OR_PARTITION;
         }
         fail(error);

@@ -43,7 +43,7 @@ record ProduceHandler(int maxRequestBytes, int maxExpandedBytes) implements ApiH
                 Math.max(maxExpandedBytes, login.maxFrameBytes()),
                 login.wholeBytes(),
                 login.userIdRequired() ? login.user() : "");
-        Conversion conversion = new Conversion(call.session().loop(), call.memory(), reader);
+        BatchConversion conversion = new BatchConversion(call.session().loop(), call.memory(), reader);
         ProduceResponseData response = new ProduceResponseData();
         List<CompletableFuture<PartitionProduceResponse>> results = new ArrayList<>();
         List<TopicProduceResponse> topics = new ArrayList<>();
@@ -63,7 +63,8 @@ record ProduceHandler(int maxRequestBytes, int maxExpandedBytes) implements ApiH
                         .thenCompose(batch -> append(call, name, partition.index(), batch, producedBytes))
                         .handle((appended, failure) -> {
                             if (failure != null) {
-                                ApiError error = oversized.onFailed(sent, OpenShares.onFailure(call, name, failure));
+                                ApiError error =
+                                        oversized.onFailed(sent, OpenStreamPartitions.onFailure(call, name, failure));
                                 return reject(call, result.setRecordErrors(KeylessRecords.in(failure)), error);
                             }
                             if (appended.status() == AppendStatus.STORED) {
@@ -94,7 +95,11 @@ record ProduceHandler(int maxRequestBytes, int maxExpandedBytes) implements ApiH
         call.memory().holdConverted(weightBytes);
         boolean resumes = resumesOnRetry(call, batch) && oldestBatches(call).onArrived(topic, partition, batch);
         return AppendOrder.of(call)
-                .add(call, topic, partition, share -> submit(call, share, batch, resumes, producedBytes))
+                .add(
+                        call,
+                        topic,
+                        partition,
+                        queuePartition -> submit(call, queuePartition, batch, resumes, producedBytes))
                 .whenComplete((appended, failure) -> {
                     call.connection().hold(-bytes);
                     call.memory().holdConverted(-weightBytes);
@@ -114,15 +119,15 @@ record ProduceHandler(int maxRequestBytes, int maxExpandedBytes) implements ApiH
     }
 
     private static CompletableFuture<ServerFrame.Appended> submit(
-            Call call, PartitionAddress share, ProducedBatch batch, boolean resumes, int producedBytes) {
+            Call call, PartitionAddress queuePartition, ProducedBatch batch, boolean resumes, int producedBytes) {
         return call.session()
                 .request(
-                        share.logPartition(),
+                        queuePartition.logPartition(),
                         ServerFrame.Appended.class,
                         id -> new ClientFrame.Append(
-                                share.logPartition(),
+                                queuePartition.logPartition(),
                                 id,
-                                share.destinationId(),
+                                queuePartition.destinationId(),
                                 batch.producerId(),
                                 batch.producerEpoch(),
                                 batch.baseSequence(),

@@ -3,7 +3,7 @@ package io.corduroy.kafka.group;
 import io.corduroy.broker.access.Permissions;
 import io.corduroy.kafka.api.AuthorizedOperations;
 import io.corduroy.kafka.api.Call;
-import io.corduroy.kafka.topic.Topics;
+import io.corduroy.kafka.topic.TopicResolver;
 import io.corduroy.protocol.group.ConsumerMember;
 import io.corduroy.protocol.group.GroupMember;
 import io.corduroy.protocol.group.GroupRequest;
@@ -30,10 +30,10 @@ final class ConsumerDescribeApi {
 
     static CompletableFuture<ConsumerGroupDescribeResponseData> describe(
             Call call, ConsumerGroupDescribeRequestData request) {
-        return Coordinators.each(
+        return CoordinatorClient.each(
                         call,
                         new LinkedHashSet<>(request.groupIds()),
-                        name -> Coordinators.ask(call, GroupRequest.of(Operation.DESCRIBE, name))
+                        name -> CoordinatorClient.ask(call, GroupRequest.of(Operation.DESCRIBE, name))
                                 .thenApply(response -> described(call, response, request.includeAuthorizedOperations())
                                         .setGroupId(name)))
                 .thenApply(new ConsumerGroupDescribeResponseData()::setGroups);
@@ -41,7 +41,7 @@ final class ConsumerDescribeApi {
 
     private static DescribedGroup described(Call call, GroupResponse response, boolean withOperations) {
         if (!response.succeeded()) {
-            return failed(Coordinators.errorOf(response));
+            return failed(CoordinatorClient.errorOf(response));
         }
         GroupView group = response.group();
         if (!group.usesConsumerProtocol()) {
@@ -49,7 +49,7 @@ final class ConsumerDescribeApi {
         }
         Permissions user = call.session().permissions();
         if (!group.withOffsets(List.of()).topics().stream()
-                .map(Topics::destination)
+                .map(TopicResolver::destination)
                 .allMatch(user::sees)) {
             return failed(Errors.TOPIC_AUTHORIZATION_FAILED);
         }

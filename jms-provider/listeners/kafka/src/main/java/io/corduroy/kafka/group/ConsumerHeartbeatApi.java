@@ -4,7 +4,7 @@ import io.corduroy.kafka.api.ApiHandler;
 import io.corduroy.kafka.api.Call;
 import io.corduroy.kafka.api.Futures;
 import io.corduroy.kafka.api.KafkaErrors;
-import io.corduroy.kafka.topic.Topics;
+import io.corduroy.kafka.topic.TopicResolver;
 import io.corduroy.protocol.group.ConsumerHeartbeat;
 import io.corduroy.protocol.group.ConsumerMember;
 import io.corduroy.protocol.group.GroupError;
@@ -74,7 +74,7 @@ record ConsumerHeartbeatApi(int intervalMs, int sessionTimeoutMs)
                 List.of(),
                 GroupMember.NO_BYTES);
         Function<ConsumerHeartbeat, CompletableFuture<GroupResponse>> coordinator =
-                each -> Coordinators.ask(call, each.request(request.groupId(), request.memberEpoch(), member));
+                each -> CoordinatorClient.ask(call, each.request(request.groupId(), request.memberEpoch(), member));
         ConsumerHeartbeat heartbeat = heartbeatOf(request);
         return coordinator
                 .apply(heartbeat)
@@ -131,7 +131,8 @@ record ConsumerHeartbeatApi(int intervalMs, int sessionTimeoutMs)
     private static ConsumerHeartbeat heartbeatOf(ConsumerGroupHeartbeatRequestData request) {
         return new ConsumerHeartbeat(
                 Optional.ofNullable(request.subscribedTopicNames())
-                        .map(names -> names.stream().filter(Topics::isLegal).toList()),
+                        .map(names ->
+                                names.stream().filter(TopicResolver::isLegal).toList()),
                 Optional.ofNullable(request.subscribedTopicRegex()),
                 Optional.ofNullable(request.serverAssignor()),
                 Optional.ofNullable(request.topicPartitions()).map(ConsumerHeartbeatApi::owned),
@@ -157,7 +158,7 @@ record ConsumerHeartbeatApi(int intervalMs, int sessionTimeoutMs)
             throw Errors.COORDINATOR_LOAD_IN_PROGRESS.exception(
                     "waiting until the members with group.protocol=classic have left");
         }
-        Coordinators.errorOf(response).maybeThrow();
+        CoordinatorClient.errorOf(response).maybeThrow();
         ConsumerGroupHeartbeatResponseData data = new ConsumerGroupHeartbeatResponseData();
         if (request.memberEpoch() < 0) {
             return data.setMemberId(request.memberId()).setMemberEpoch(request.memberEpoch());

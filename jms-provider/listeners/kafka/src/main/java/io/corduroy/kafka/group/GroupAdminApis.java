@@ -39,7 +39,7 @@ final class GroupAdminApis {
     private GroupAdminApis() {}
 
     static CompletableFuture<DescribeGroupsResponseData> describe(Call call, DescribeGroupsRequestData request) {
-        return Coordinators.each(
+        return CoordinatorClient.each(
                         call,
                         new LinkedHashSet<>(request.groups()),
                         name -> describeOne(call, name, request.includeAuthorizedOperations()))
@@ -47,27 +47,30 @@ final class GroupAdminApis {
     }
 
     private static CompletableFuture<DescribedGroup> describeOne(Call call, String name, boolean withOperations) {
-        return Coordinators.ask(call, GroupRequest.of(Operation.DESCRIBE, name)).thenApply(response -> {
-            if (response.succeeded() && !response.group().usesConsumerProtocol()) {
-                DescribedGroup group = described(response.group());
-                return withOperations
-                        ? group.setAuthorizedOperations(AuthorizedOperations.ofGroup(
-                                call.session().permissions(),
-                                response,
-                                call.session().welcome().user()))
-                        : group;
-            }
-            Errors error = response.succeeded() ? Errors.GROUP_ID_NOT_FOUND : Coordinators.errorOf(response);
-            DescribedGroup failed = new DescribedGroup().setGroupId(name).setErrorCode(error.code());
-            if (error != Errors.GROUP_ID_NOT_FOUND) {
-                return failed;
-            }
-            failed.setGroupState("Dead");
-            return call.version() < FIRST_NOT_FOUND_VERSION
-                    ? failed.setErrorCode(Errors.NONE.code())
-                    : failed.setErrorMessage(
-                            "group " + name + (response.succeeded() ? " is not a classic group" : " does not exist"));
-        });
+        return CoordinatorClient.ask(call, GroupRequest.of(Operation.DESCRIBE, name))
+                .thenApply(response -> {
+                    if (response.succeeded() && !response.group().usesConsumerProtocol()) {
+                        DescribedGroup group = described(response.group());
+                        return withOperations
+                                ? group.setAuthorizedOperations(AuthorizedOperations.ofGroup(
+                                        call.session().permissions(),
+                                        response,
+                                        call.session().welcome().user()))
+                                : group;
+                    }
+                    Errors error =
+                            response.succeeded() ? Errors.GROUP_ID_NOT_FOUND : CoordinatorClient.errorOf(response);
+                    DescribedGroup failed =
+                            new DescribedGroup().setGroupId(name).setErrorCode(error.code());
+                    if (error != Errors.GROUP_ID_NOT_FOUND) {
+                        return failed;
+                    }
+                    failed.setGroupState("Dead");
+                    return call.version() < FIRST_NOT_FOUND_VERSION
+                            ? failed.setErrorCode(Errors.NONE.code())
+                            : failed.setErrorMessage("group " + name
+                                    + (response.succeeded() ? " is not a classic group" : " does not exist"));
+                });
     }
 
     private static DescribedGroup described(GroupView group) {
@@ -111,7 +114,7 @@ final class GroupAdminApis {
 
     private static CompletableFuture<List<ListedGroup>> listAfter(
             Call call, int partition, String after, List<ListedGroup> found) {
-        return Coordinators.ask(call, partition, GroupRequest.of(Operation.LIST, after))
+        return CoordinatorClient.ask(call, partition, GroupRequest.of(Operation.LIST, after))
                 .thenCompose(page -> {
                     if (!page.succeeded()) {
                         throw Errors.COORDINATOR_LOAD_IN_PROGRESS.exception();
@@ -137,7 +140,7 @@ final class GroupAdminApis {
     }
 
     static CompletableFuture<DeleteGroupsResponseData> delete(Call call, DeleteGroupsRequestData request) {
-        return Coordinators.each(call, new LinkedHashSet<>(request.groupsNames()), name -> deleteOne(call, name))
+        return CoordinatorClient.each(call, new LinkedHashSet<>(request.groupsNames()), name -> deleteOne(call, name))
                 .thenApply(results -> {
                     DeleteGroupsResponseData data = new DeleteGroupsResponseData();
                     KeyedLists.fill(
@@ -147,9 +150,9 @@ final class GroupAdminApis {
     }
 
     private static CompletableFuture<DeletableGroupResult> deleteOne(Call call, String name) {
-        return Coordinators.ask(call, GroupRequest.of(Operation.DELETE, name))
+        return CoordinatorClient.ask(call, GroupRequest.of(Operation.DELETE, name))
                 .thenApply(response -> new DeletableGroupResult()
                         .setGroupId(name)
-                        .setErrorCode(Coordinators.errorOf(response).code()));
+                        .setErrorCode(CoordinatorClient.errorOf(response).code()));
     }
 }

@@ -1,12 +1,12 @@
 package io.corduroy.kafka.group;
 
-import io.corduroy.kafka.api.Apis;
-import io.corduroy.kafka.api.Brokers;
+import io.corduroy.kafka.api.ApiTable;
+import io.corduroy.kafka.api.BrokerList;
 import io.corduroy.kafka.api.ConcurrencyLimit;
 import io.corduroy.server.config.KafkaSettings;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.heap.Heap;
-import io.corduroy.server.heap.Share;
+import io.corduroy.server.heap.HeapLimit;
 import org.apache.kafka.common.message.ConsumerGroupDescribeRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.DeleteGroupsRequestData;
@@ -29,15 +29,16 @@ public final class GroupApis {
 
     private GroupApis() {}
 
-    public static void register(Apis apis, Brokers brokers, NodeConfig config) {
+    public static void register(ApiTable apis, BrokerList brokers, NodeConfig config) {
         int initialDelayMs = Math.toIntExact(config.get(KafkaSettings.INITIAL_REBALANCE_DELAY));
-        ConcurrencyLimit readers = new ConcurrencyLimit(Heap.of(config).count(Share.KAFKA_GROUP_READERS, MIN_READERS));
+        ConcurrencyLimit readers =
+                new ConcurrencyLimit(Heap.of(config).count(HeapLimit.KAFKA_GROUP_READERS, MIN_READERS));
         apis.add(
                 ApiKeys.FIND_COORDINATOR,
                 0,
                 6,
                 FindCoordinatorRequestData.class,
-                (call, request) -> Coordinators.findAll(brokers, call, request));
+                (call, request) -> CoordinatorClient.findAll(brokers, call, request));
         apis.add(
                 ApiKeys.JOIN_GROUP,
                 0,

@@ -52,12 +52,12 @@ final class MembershipApis {
                 call.version() >= FIRST_TWO_STEP_JOIN_VERSION ? Operation.JOIN_IN_TWO_STEPS : Operation.JOIN;
         GroupRequest join = GroupRequest.join(operation, request.groupId(), member, initialDelayMs)
                 .withProtocolType(request.protocolType());
-        return Coordinators.ask(call, join).thenApply(response -> joined(call, member, response));
+        return CoordinatorClient.ask(call, join).thenApply(response -> joined(call, member, response));
     }
 
     private static JoinGroupResponseData joined(Call call, GroupMember requested, GroupResponse response) {
         JoinGroupResponseData data = new JoinGroupResponseData()
-                .setErrorCode(Coordinators.errorOf(response).code())
+                .setErrorCode(CoordinatorClient.errorOf(response).code())
                 .setMemberId(response.memberId().isEmpty() ? requested.id() : response.memberId());
         if (!response.succeeded()) {
             return data;
@@ -94,8 +94,8 @@ final class MembershipApis {
                 .withAssignments(request.assignments().stream()
                         .map(each -> new NamedBytes(each.memberId(), ByteBuffer.wrap(each.assignment())))
                         .toList());
-        return Coordinators.ask(call, sync).thenApply(response -> {
-            Coordinators.errorOf(response).maybeThrow();
+        return CoordinatorClient.ask(call, sync).thenApply(response -> {
+            CoordinatorClient.errorOf(response).maybeThrow();
             GroupView group = response.group();
             if (differs(request.protocolType(), group.protocolType())
                     || differs(request.protocolName(), group.protocol())) {
@@ -114,10 +114,10 @@ final class MembershipApis {
 
     static CompletableFuture<HeartbeatResponseData> heartbeat(Call call, HeartbeatRequestData request) {
         GroupMember member = member(request.memberId(), request.groupInstanceId());
-        return Coordinators.ask(
+        return CoordinatorClient.ask(
                         call, GroupRequest.of(Operation.HEARTBEAT, request.groupId(), request.generationId(), member))
                 .thenApply(response -> new HeartbeatResponseData()
-                        .setErrorCode(Coordinators.errorOf(response).code()));
+                        .setErrorCode(CoordinatorClient.errorOf(response).code()));
     }
 
     static CompletableFuture<LeaveGroupResponseData> leave(Call call, LeaveGroupRequestData request) {
@@ -125,17 +125,17 @@ final class MembershipApis {
             return leaveOne(call, request.groupId(), new MemberIdentity().setMemberId(request.memberId()))
                     .thenApply(left -> new LeaveGroupResponseData().setErrorCode(left.errorCode()));
         }
-        return Coordinators.each(call, request.members(), each -> leaveOne(call, request.groupId(), each))
+        return CoordinatorClient.each(call, request.members(), each -> leaveOne(call, request.groupId(), each))
                 .thenApply(MembershipApis::left);
     }
 
     private static CompletableFuture<MemberResponse> leaveOne(Call call, String group, MemberIdentity identity) {
         GroupMember member = member(identity.memberId(), identity.groupInstanceId());
-        return Coordinators.ask(call, GroupRequest.of(Operation.LEAVE, group, GroupRequest.NO_GENERATION, member))
+        return CoordinatorClient.ask(call, GroupRequest.of(Operation.LEAVE, group, GroupRequest.NO_GENERATION, member))
                 .thenApply(response -> new MemberResponse()
                         .setMemberId(identity.memberId())
                         .setGroupInstanceId(identity.groupInstanceId())
-                        .setErrorCode(Coordinators.errorOf(response).code()));
+                        .setErrorCode(CoordinatorClient.errorOf(response).code()));
     }
 
     /** An error that does not concern one member is the error of the whole response. */

@@ -6,7 +6,7 @@ import io.corduroy.kafka.api.Call;
 import io.corduroy.kafka.api.Futures;
 import io.corduroy.kafka.api.KafkaErrors;
 import io.corduroy.kafka.api.KeyedLists;
-import io.corduroy.kafka.topic.Topics;
+import io.corduroy.kafka.topic.TopicResolver;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.group.GroupMember;
 import io.corduroy.protocol.group.GroupOffset;
@@ -65,7 +65,7 @@ public final class OffsetApis {
     private OffsetApis() {}
 
     static CompletableFuture<OffsetCommitResponseData> commit(Call call, OffsetCommitRequestData request) {
-        return commit(call, request, valid -> Coordinators.ask(call, valid).thenApply(Coordinators::errorOf));
+        return commit(call, request, valid -> CoordinatorClient.ask(call, valid).thenApply(CoordinatorClient::errorOf));
     }
 
     /** Checks the offsets of a request, and passes the valid ones to a coordinator. */
@@ -130,10 +130,10 @@ public final class OffsetApis {
         Operation operation = request.requireStable() ? Operation.FETCH_STABLE_OFFSETS : Operation.FETCH_OFFSETS;
         Permissions user = call.session().permissions();
         return expectedTopics(call, user, request)
-                .thenCompose(topics -> Coordinators.ask(
+                .thenCompose(topics -> CoordinatorClient.ask(
                         call, GroupRequest.of(operation, request.groupId()).withOffsets(topics)))
                 .thenCompose(response -> {
-                    Coordinators.errorOf(response).maybeThrow();
+                    CoordinatorClient.errorOf(response).maybeThrow();
                     Map<GroupOffset.Key, GroupOffset> stored = new TreeMap<>();
                     response.group().offsets().forEach(offset -> stored.put(offset.key(), offset));
                     boolean all = request.topics() == null;
@@ -156,11 +156,12 @@ public final class OffsetApis {
     private static CompletableFuture<List<GroupOffset>> expectedTopics(
             Call call, Permissions user, OffsetFetchRequestData request) {
         List<OffsetFetchRequestTopic> requested = Objects.requireNonNullElse(request.topics(), List.of());
-        return Coordinators.each(
+        return CoordinatorClient.each(
                         call,
                         requested,
                         topic -> CompletableFuture.completedFuture(Optional.of(topic.name())
-                                .filter(name -> Topics.isLegal(name) && user.sees(Topics.destination(name)))))
+                                .filter(name ->
+                                        TopicResolver.isLegal(name) && user.sees(TopicResolver.destination(name)))))
                 .thenApply(names -> names.stream()
                         .flatMap(Optional::stream)
                         .map(name -> new GroupOffset(name, 0, "", -1, "", 0))
@@ -236,10 +237,10 @@ public final class OffsetApis {
                 .filter(index -> topic.errorOf(index) == Errors.NONE)
                 .map(index -> new GroupOffset(topic.name, index, topic.id, -1, "", 0))
                 .toList();
-        return Coordinators.ask(
+        return CoordinatorClient.ask(
                         call, GroupRequest.of(Operation.DELETE_OFFSETS, group).withOffsets(valid))
                 .thenApply(response -> {
-                    Errors outcome = Coordinators.errorOf(response);
+                    Errors outcome = CoordinatorClient.errorOf(response);
                     if (outcome != Errors.GROUP_SUBSCRIBED_TO_TOPIC) {
                         outcome.maybeThrow();
                     }
@@ -267,7 +268,7 @@ public final class OffsetApis {
 
     private static CompletableFuture<Function<String, Lookup>> lookUp(
             Call call, Predicate<DestinationName> permitted, List<String> names) {
-        return Coordinators.each(call, new LinkedHashSet<>(names), name -> lookUpOne(call, permitted, name))
+        return CoordinatorClient.each(call, new LinkedHashSet<>(names), name -> lookUpOne(call, permitted, name))
                 .thenApply(found -> {
                     Map<String, Lookup> byName = found.stream().collect(Collectors.toMap(Lookup::name, each -> each));
                     return name -> Objects.requireNonNull(byName.get(name));
@@ -275,9 +276,9 @@ public final class OffsetApis {
     }
 
     private static CompletableFuture<Lookup> lookUpOne(Call call, Predicate<DestinationName> permitted, String name) {
-        return Topics.find(call, name)
+        return TopicResolver.find(call, name)
                 .thenApply(topic -> {
-                    if (!permitted.test(Topics.destination(name))) {
+                    if (!permitted.test(TopicResolver.destination(name))) {
                         throw Errors.TOPIC_AUTHORIZATION_FAILED.exception();
                     }
                     if (topic.id().isEmpty()) {

@@ -4,7 +4,7 @@ import io.corduroy.kafka.api.Call;
 import io.corduroy.kafka.api.Futures;
 import io.corduroy.kafka.api.KafkaErrors;
 import io.corduroy.kafka.topic.TopicIds;
-import io.corduroy.kafka.topic.Topics;
+import io.corduroy.kafka.topic.TopicResolver;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -145,7 +145,7 @@ final class OffsetVersions {
                         call,
                         response.topics(),
                         topic -> byId
-                                ? Topics.find(call, topic.name()).handle((found, failure) -> {
+                                ? TopicResolver.find(call, topic.name()).handle((found, failure) -> {
                                     if (failure != null) { // it has been found just before
                                         throw Errors.COORDINATOR_LOAD_IN_PROGRESS.exception();
                                     }
@@ -183,7 +183,7 @@ final class OffsetVersions {
     private static CompletableFuture<Function<Uuid, Named>> namesOf(Call call, Stream<Uuid> ids) {
         Set<Uuid> distinct = ids.collect(Collectors.toSet());
         return TopicIds.resolve(call, distinct)
-                .thenCompose(resolved -> Coordinators.each(
+                .thenCompose(resolved -> CoordinatorClient.each(
                         call,
                         distinct,
                         id -> resolved.find(id)

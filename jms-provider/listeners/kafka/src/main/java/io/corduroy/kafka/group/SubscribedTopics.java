@@ -4,7 +4,7 @@ import io.corduroy.kafka.api.Call;
 import io.corduroy.kafka.api.KafkaErrors;
 import io.corduroy.kafka.topic.Topic;
 import io.corduroy.kafka.topic.TopicList;
-import io.corduroy.kafka.topic.Topics;
+import io.corduroy.kafka.topic.TopicResolver;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.group.ConsumerHeartbeat.TopicSize;
 import io.corduroy.protocol.group.MemberSubscription;
@@ -20,7 +20,7 @@ final class SubscribedTopics {
     private SubscribedTopics() {}
 
     static CompletableFuture<List<TopicSize>> lookUp(Call call, MemberSubscription subscription) {
-        return Coordinators.each(call, subscription.names(), name -> named(call, name))
+        return CoordinatorClient.each(call, subscription.names(), name -> named(call, name))
                 .thenCompose(named -> subscription.pattern().isEmpty()
                         ? CompletableFuture.completedFuture(named)
                         : matching(call, subscription)
@@ -29,7 +29,7 @@ final class SubscribedTopics {
     }
 
     private static CompletableFuture<TopicSize> named(Call call, String name) {
-        return Topics.find(call, name)
+        return TopicResolver.find(call, name)
                 .thenApply(SubscribedTopics::sizeOf)
                 .exceptionally(failure -> KafkaErrors.is(failure, ErrorCode.DESTINATION_UNKNOWN)
                                 || KafkaErrors.is(failure, ErrorCode.DESTINATION_CONFLICT)

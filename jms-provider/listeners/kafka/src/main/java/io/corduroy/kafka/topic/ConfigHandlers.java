@@ -43,7 +43,7 @@ record ConfigHandlers(ConfigDefaults defaults) {
                                             .setResourceType(resource.resourceType())
                                             .setResourceName(resource.resourceName());
                                     if (failure != null) {
-                                        ApiError error = Outcomes.errorOf(failure);
+                                        ApiError error = EntryOutcomes.errorOf(failure);
                                         return result.setErrorCode(error.error().code())
                                                 .setErrorMessage(error.message());
                                     }
@@ -120,7 +120,7 @@ record ConfigHandlers(ConfigDefaults defaults) {
 
     /** Configs that the request does not name return to their defaults. */
     CompletableFuture<AlterConfigsResponseData> replace(Call call, AlterConfigsRequestData request) {
-        return Outcomes.of(
+        return EntryOutcomes.of(
                         call,
                         request.resources(),
                         resource -> find(call, resource.resourceType(), resource.resourceName())
@@ -143,7 +143,7 @@ record ConfigHandlers(ConfigDefaults defaults) {
 
     CompletableFuture<IncrementalAlterConfigsResponseData> alter(
             Call call, IncrementalAlterConfigsRequestData request) {
-        return Outcomes.of(
+        return EntryOutcomes.of(
                         call,
                         request.resources(),
                         resource -> find(call, resource.resourceType(), resource.resourceName())
@@ -174,8 +174,8 @@ record ConfigHandlers(ConfigDefaults defaults) {
             return CompletableFuture.failedFuture(Errors.INVALID_REQUEST.exception(
                     "this request is supported for topics only; a node's settings are in its configuration file"));
         }
-        return Topics.find(call, name)
-                .thenCompose(topic -> call.session().admin(AdminVerb.TOPIC_STAT, Topics.named(name)))
+        return TopicResolver.find(call, name)
+                .thenCompose(topic -> call.session().admin(AdminVerb.TOPIC_STAT, TopicResolver.named(name)))
                 .thenApply(rows -> TopicConfigs.of(defaults, name, rows.get(0)));
     }
 
@@ -183,6 +183,6 @@ record ConfigHandlers(ConfigDefaults defaults) {
         Map<String, String> settings = configs.toSettings();
         return validateOnly || settings.isEmpty()
                 ? Futures.done()
-                : Topics.change(call, AdminVerb.TOPIC_ALTER, topic, settings);
+                : TopicResolver.change(call, AdminVerb.TOPIC_ALTER, topic, settings);
     }
 }

@@ -79,7 +79,7 @@ final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsRequestData>
 
     private static Map<String, String> arguments(String topic, DeleteRecordsPartition wanted) {
         long offset = wanted.offset() < 0 ? OUT_OF_RANGE : Math.min(OUT_OF_RANGE, wanted.offset());
-        Map<String, String> arguments = new HashMap<>(Topics.named(topic));
+        Map<String, String> arguments = new HashMap<>(TopicResolver.named(topic));
         arguments.put(AdminArgument.REWIND_PARTITION.key(), Integer.toString(wanted.partitionIndex()));
         arguments.put(
                 AdminArgument.BEFORE.key(),

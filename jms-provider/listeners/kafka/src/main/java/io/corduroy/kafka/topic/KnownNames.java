@@ -3,7 +3,7 @@ package io.corduroy.kafka.topic;
 import io.corduroy.kafka.api.Call;
 import io.corduroy.protocol.MetadataImage;
 import io.corduroy.server.heap.Heap;
-import io.corduroy.server.heap.Share;
+import io.corduroy.server.heap.HeapLimit;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -24,7 +24,7 @@ final class KnownNames {
     private final long maxEntries;
 
     private KnownNames(Heap heap) {
-        maxEntries = heap.bytes(Share.KAFKA_TOPIC_NAMES) / ENTRY_BYTES;
+        maxEntries = heap.bytes(HeapLimit.KAFKA_TOPIC_NAMES) / ENTRY_BYTES;
     }
 
     static KnownNames of(Call call) {
@@ -50,8 +50,8 @@ final class KnownNames {
         Set<Uuid> ids = all.stream().map(Topic::uuid).collect(Collectors.toSet());
         withLogIdOf(image, home)
                 .entrySet()
-                .removeIf(each ->
-                        !ids.contains(each.getKey()) && image.partitionOf(Topics.destination(each.getValue())) == home);
+                .removeIf(each -> !ids.contains(each.getKey())
+                        && image.partitionOf(TopicResolver.destination(each.getValue())) == home);
     }
 
     Optional<String> nameOf(Uuid id) {
@@ -60,7 +60,7 @@ final class KnownNames {
 
     Collection<String> namesOn(MetadataImage image, int home) {
         return withLogIdOf(image, home).values().stream()
-                .filter(name -> image.partitionOf(Topics.destination(name)) == home)
+                .filter(name -> image.partitionOf(TopicResolver.destination(name)) == home)
                 .toList();
     }
 

@@ -5,7 +5,7 @@ import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.MetadataImage;
-import io.corduroy.protocol.ShareLayout;
+import io.corduroy.protocol.QueueLayout;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -32,7 +32,7 @@ final class LayoutRows {
 
     /** From the row of a stream's home. */
     static Topic ofHome(MetadataImage image, Map<String, String> row) {
-        return topic(image, row, ShareLayout.of(row, homeOf(image, nameIn(row)), image.hashModulus()));
+        return topic(image, row, QueueLayout.of(row, homeOf(image, nameIn(row)), image.hashModulus()));
     }
 
     /**
@@ -41,13 +41,13 @@ final class LayoutRows {
      *
      * @return empty if the rows do not tell the partition count: a widening is incomplete, or they are of different streams
      */
-    static Optional<Topic> ofShares(MetadataImage image, List<Map<String, String>> rows) {
-        List<String> layouts = rows.stream().map(ShareLayout::textIn).toList();
-        if (layouts.stream().map(ShareLayout::idIn).distinct().count() != 1) {
+    static Optional<Topic> ofQueuePartitions(MetadataImage image, List<Map<String, String>> rows) {
+        List<String> layouts = rows.stream().map(QueueLayout::textIn).toList();
+        if (layouts.stream().map(QueueLayout::idIn).distinct().count() != 1) {
             return Optional.empty();
         }
         String longest = Collections.max(layouts, Comparator.comparingInt(String::length));
-        List<Integer> logs = new ArrayList<>(ShareLayout.partitionsIn(longest));
+        List<Integer> logs = new ArrayList<>(QueueLayout.partitionsIn(longest));
         int count = rows.stream()
                 .mapToInt(row -> Integer.parseInt(row.getOrDefault(DestinationSetting.PARTITIONS.key(), "1")))
                 .max()
@@ -56,10 +56,10 @@ final class LayoutRows {
             return Optional.empty();
         }
         logs.addAll(Collections.nCopies(count - logs.size(), homeOf(image, nameIn(rows.get(0)))));
-        return Optional.of(topic(image, rows.get(0), new ShareLayout(logs, count, ShareLayout.idIn(longest))));
+        return Optional.of(topic(image, rows.get(0), new QueueLayout(logs, count, QueueLayout.idIn(longest))));
     }
 
-    private static Topic topic(MetadataImage image, Map<String, String> row, ShareLayout layout) {
+    private static Topic topic(MetadataImage image, Map<String, String> row, QueueLayout layout) {
         int home = homeOf(image, nameIn(row));
         long logId = image.partitions().get(home - 1).logId();
         if (logId == 0) { // the image is older than the first leader of the log

@@ -77,7 +77,7 @@ record LogDirsHandler(NodeConfig config, Topology topology) implements ApiHandle
             return CompletableFuture.completedFuture(described);
         }
         return call.session()
-                .admin(AdminVerb.STREAM_OFFSETS, Topics.named(topic.name()))
+                .admin(AdminVerb.STREAM_OFFSETS, TopicResolver.named(topic.name()))
                 .exceptionallyCompose(failure -> KafkaErrors.is(failure, ErrorCode.DESTINATION_UNKNOWN)
                         ? CompletableFuture.completedFuture(List.of())
                         : CompletableFuture.failedFuture(failure))

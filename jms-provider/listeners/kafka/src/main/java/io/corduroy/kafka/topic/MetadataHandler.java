@@ -4,7 +4,7 @@ import io.corduroy.broker.access.Permissions;
 import io.corduroy.kafka.api.ApiHandler;
 import io.corduroy.kafka.api.AuthorizedOperations;
 import io.corduroy.kafka.api.Broker;
-import io.corduroy.kafka.api.Brokers;
+import io.corduroy.kafka.api.BrokerList;
 import io.corduroy.kafka.api.Call;
 import io.corduroy.kafka.api.FailureLog;
 import io.corduroy.kafka.api.Futures;
@@ -37,7 +37,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiError;
 
 /** Tells clients the nodes and the leader of each partition, and creates missing topics if that is enabled. */
-record MetadataHandler(NodeConfig config, Topology topology, Brokers brokers)
+record MetadataHandler(NodeConfig config, Topology topology, BrokerList brokers)
         implements ApiHandler<MetadataRequestData> {
 
     private static final int FIRST_ID_VERSION = 12;
@@ -79,7 +79,7 @@ record MetadataHandler(NodeConfig config, Topology topology, Brokers brokers)
                         names,
                         name -> (create && !INTERNAL_TOPICS.contains(name)
                                         ? findOrCreate(call, name)
-                                        : Topics.find(call, name))
+                                        : TopicResolver.find(call, name))
                                 .handle((topic, failure) -> failure == null
                                         ? found.add(topic)
                                         : failed.add(failed(call, failure).setName(name))))
@@ -100,7 +100,7 @@ record MetadataHandler(NodeConfig config, Topology topology, Brokers brokers)
             throw Errors.MISMATCHED_ENDPOINT_TYPE.exception("this is a broker; use bootstrap.servers");
         }
         DescribeClusterResponseData response = new DescribeClusterResponseData()
-                .setClusterId(Brokers.clusterId(topology))
+                .setClusterId(BrokerList.clusterId(topology))
                 .setControllerId(call.session().node());
         for (Broker broker : brokers.all()) {
             response.brokers()
@@ -118,14 +118,14 @@ record MetadataHandler(NodeConfig config, Topology topology, Brokers brokers)
     }
 
     private CompletableFuture<Topic> findOrCreate(Call call, String name) {
-        return Topics.find(call, name)
+        return TopicResolver.find(call, name)
                 .exceptionallyCompose(failure -> KafkaErrors.is(failure, ErrorCode.DESTINATION_UNKNOWN)
-                        ? createUnlessPresent(call, name).thenCompose(created -> Topics.find(call, name))
+                        ? createUnlessPresent(call, name).thenCompose(created -> TopicResolver.find(call, name))
                         : CompletableFuture.failedFuture(failure));
     }
 
     private CompletableFuture<Void> createUnlessPresent(Call call, String name) {
-        return Topics.create(call, name, config.get(KafkaSettings.DEFAULT_PARTITIONS), Map.of())
+        return TopicResolver.create(call, name, config.get(KafkaSettings.DEFAULT_PARTITIONS), Map.of())
                 .exceptionallyCompose(failure -> KafkaErrors.is(failure, ErrorCode.DESTINATION_CONFLICT)
                         ? Futures.done()
                         : CompletableFuture.failedFuture(failure));
@@ -147,7 +147,7 @@ record MetadataHandler(NodeConfig config, Topology topology, Brokers brokers)
         MetadataResponseTopic topic = failed(call, failure).setTopicId(id);
         topic.setName(resolved.nameOf(id)
                 .filter(name -> topic.errorCode() == Errors.LEADER_NOT_AVAILABLE.code()
-                        && call.session().permissions().sees(Topics.destination(name)))
+                        && call.session().permissions().sees(TopicResolver.destination(name)))
                 .orElse(null));
         return topic.name() == null && call.connection().isJavaClient() ? List.of() : List.of(topic);
     }
@@ -156,7 +156,7 @@ record MetadataHandler(NodeConfig config, Topology topology, Brokers brokers)
     private MetadataResponseData respond(
             Call call, MetadataRequestData request, List<Topic> topics, List<MetadataResponseTopic> failed) {
         MetadataResponseData response = new MetadataResponseData()
-                .setClusterId(Brokers.clusterId(topology))
+                .setClusterId(BrokerList.clusterId(topology))
                 .setControllerId(call.session().node());
         Permissions user = call.session().permissions();
         if (request.includeClusterAuthorizedOperations()) {

@@ -1,7 +1,7 @@
 package io.corduroy.kafka.topic;
 
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.ShareLayout;
+import io.corduroy.protocol.QueueLayout;
 import org.apache.kafka.common.Uuid;
 
 /**
@@ -11,14 +11,14 @@ import org.apache.kafka.common.Uuid;
  *     offline, if the stream got its layout below cluster level 3
  * @param uuid the ID that clients see
  */
-public record Topic(String name, String id, ShareLayout layout, Uuid uuid) {
+public record Topic(String name, String id, QueueLayout layout, Uuid uuid) {
 
     /**
      * A stream whose home is the log with the given ID. The topic ID consists of values that never change, and that the other
      * partitions know too.
      */
-    static Topic of(String name, String id, ShareLayout layout, long homeLogId) {
-        long low = layout.isExplicit() && ShareLayout.homeIdIn(layout.id()).isEmpty()
+    static Topic of(String name, String id, QueueLayout layout, long homeLogId) {
+        long low = layout.isExplicit() && QueueLayout.homeIdIn(layout.id()).isEmpty()
                 ? Long.parseLong(layout.id(), 16)
                 : (long) name.hashCode() << Integer.SIZE | Integer.parseInt(id); // a restore can repeat destination IDs
         return new Topic(name, id, layout, new Uuid(highBitsOf(homeLogId), low));
@@ -40,7 +40,7 @@ public record Topic(String name, String id, ShareLayout layout, Uuid uuid) {
     }
 
     /** The name of a partition in its log partition. */
-    public DestinationName shareName(int partition) {
+    public DestinationName queuePartitionName(int partition) {
         return layout.nameOf(new DestinationName(DestinationName.Kind.TOPIC, name), partition);
     }
 }

@@ -4,7 +4,7 @@ import io.corduroy.kafka.api.Call;
 import io.corduroy.kafka.api.Futures;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationSetting;
-import io.corduroy.protocol.ShareLayout;
+import io.corduroy.protocol.QueueLayout;
 import io.corduroy.server.cluster.Topology;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -22,7 +22,7 @@ record TopicAdministration(Topology topology) {
     static final int PARALLEL_LAYOUTS = 4;
 
     CompletableFuture<CreatePartitionsResponseData> createPartitions(Call call, CreatePartitionsRequestData request) {
-        return Outcomes.of(
+        return EntryOutcomes.of(
                         call,
                         PARALLEL_LAYOUTS,
                         request.topics(),
@@ -35,7 +35,7 @@ record TopicAdministration(Topology topology) {
     }
 
     private CompletableFuture<Void> widen(Call call, CreatePartitionsTopic wanted, boolean validateOnly) {
-        return Topics.find(call, wanted.name()).thenCompose(topic -> {
+        return TopicResolver.find(call, wanted.name()).thenCompose(topic -> {
             requirePartitions(wanted.count(), topic.partitionCount() + 1);
             if (wanted.assignments() != null && !wanted.assignments().isEmpty()) {
                 ReplicaAssignments.requireHarmless(
@@ -47,7 +47,7 @@ record TopicAdministration(Topology topology) {
             }
             return validateOnly
                     ? Futures.done()
-                    : Topics.change(
+                    : TopicResolver.change(
                             call,
                             AdminVerb.TOPIC_ALTER,
                             topic.name(),
@@ -56,9 +56,9 @@ record TopicAdministration(Topology topology) {
     }
 
     static void requirePartitions(int count, int min) {
-        if (count < min || count > ShareLayout.MAX_SHARES) {
+        if (count < min || count > QueueLayout.MAX_QUEUE_PARTITIONS) {
             throw Errors.INVALID_PARTITIONS.exception("the number of partitions is " + count + "; it must be at least "
-                    + min + " and at most " + ShareLayout.MAX_SHARES);
+                    + min + " and at most " + QueueLayout.MAX_QUEUE_PARTITIONS);
         }
     }
 }

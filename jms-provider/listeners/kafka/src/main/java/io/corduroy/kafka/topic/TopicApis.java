@@ -1,7 +1,7 @@
 package io.corduroy.kafka.topic;
 
-import io.corduroy.kafka.api.Apis;
-import io.corduroy.kafka.api.Brokers;
+import io.corduroy.kafka.api.ApiTable;
+import io.corduroy.kafka.api.BrokerList;
 import io.corduroy.server.listener.ListenerContext;
 import org.apache.kafka.common.message.AlterConfigsRequestData;
 import org.apache.kafka.common.message.CreatePartitionsRequestData;
@@ -21,7 +21,7 @@ public final class TopicApis {
 
     private TopicApis() {}
 
-    public static void register(Apis apis, Brokers brokers, ListenerContext context) {
+    public static void register(ApiTable apis, BrokerList brokers, ListenerContext context) {
         ConfigDefaults defaults = new ConfigDefaults(context.config(), context.topology());
         TopicAdministration admin = new TopicAdministration(context.topology());
         TopicCreation creation = new TopicCreation(defaults);

@@ -6,7 +6,7 @@ import io.corduroy.kafka.api.KafkaErrors;
 import io.corduroy.kafka.api.KeyedLists;
 import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.ErrorCode;
-import io.corduroy.protocol.ShareLayout;
+import io.corduroy.protocol.QueueLayout;
 import io.corduroy.server.config.KafkaSettings;
 import java.util.Comparator;
 import java.util.List;
@@ -31,7 +31,7 @@ record TopicCreation(ConfigDefaults defaults) {
 
     CompletableFuture<CreateTopicsResponseData> createTopics(Call call, CreateTopicsRequestData request) {
         boolean layouts = request.topics().stream().anyMatch(topic -> partitionsOf(topic) > 1);
-        return Outcomes.of(
+        return EntryOutcomes.of(
                         call,
                         layouts ? TopicAdministration.PARALLEL_LAYOUTS : Futures.PARALLEL,
                         request.topics(),
@@ -58,7 +58,7 @@ record TopicCreation(ConfigDefaults defaults) {
         }
         return validateOnly
                 ? requireMissing(call, topic.name())
-                : Topics.create(call, topic.name(), partitionsOf(topic), settings)
+                : TopicResolver.create(call, topic.name(), partitionsOf(topic), settings)
                         .exceptionallyCompose(failure -> CompletableFuture.failedFuture(
                                 KafkaErrors.is(failure, ErrorCode.DESTINATION_CONFLICT)
                                         ? exists(topic.name())
@@ -66,7 +66,7 @@ record TopicCreation(ConfigDefaults defaults) {
     }
 
     private static CompletableFuture<Void> requireMissing(Call call, String name) {
-        return Topics.find(call, name).handle((found, failure) -> {
+        return TopicResolver.find(call, name).handle((found, failure) -> {
             if (failure == null || KafkaErrors.is(failure, ErrorCode.DESTINATION_CONFLICT)) {
                 throw exists(name);
             }
@@ -117,7 +117,7 @@ record TopicCreation(ConfigDefaults defaults) {
         List<Integer> logs = ReplicaAssignments.place(
                 sorted.stream().map(CreatableReplicaAssignment::brokerIds).toList(),
                 defaults.topology().partitions());
-        return new ShareLayout(logs, logs.size(), "").text();
+        return new QueueLayout(logs, logs.size(), "").text();
     }
 
     private CreatableTopicResult created(CreatableTopic topic, ApiError error) {
@@ -142,7 +142,7 @@ record TopicCreation(ConfigDefaults defaults) {
     private static CompletableFuture<CreatableTopicResult> withId(Call call, CreatableTopicResult result) {
         return result.errorCode() != Errors.NONE.code()
                 ? CompletableFuture.completedFuture(result)
-                : Topics.find(call, result.name())
+                : TopicResolver.find(call, result.name())
                         .handle((topic, failure) -> failure == null ? result.setTopicId(topic.uuid()) : result);
     }
 

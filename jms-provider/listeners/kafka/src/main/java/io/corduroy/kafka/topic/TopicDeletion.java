@@ -30,7 +30,7 @@ final class TopicDeletion {
                 .map(DeletableTopicResult::topicId)
                 .toList();
         return TopicIds.resolve(call, ids)
-                .thenCompose(resolved -> Outcomes.of(
+                .thenCompose(resolved -> EntryOutcomes.of(
                         call,
                         results,
                         result -> find(call, resolved, result).thenCompose(topic -> delete(call, topic, result)),
@@ -48,12 +48,15 @@ final class TopicDeletion {
         if ((requested.name() == null) == requested.topicId().equals(Uuid.ZERO_UUID)) {
             throw Errors.INVALID_REQUEST.exception("give either the name or the ID of a topic");
         }
-        return requested.name() == null ? resolved.find(requested.topicId()) : Topics.find(call, requested.name());
+        return requested.name() == null
+                ? resolved.find(requested.topicId())
+                : TopicResolver.find(call, requested.name());
     }
 
     private static CompletableFuture<Void> delete(Call call, Topic topic, DeletableTopicResult result) {
         result.setName(topic.name()).setTopicId(topic.uuid());
-        return Topics.change(call, AdminVerb.TOPIC_DELETE, topic.name(), Map.of(AdminArgument.UNREAD.key(), "true"))
+        return TopicResolver.change(
+                        call, AdminVerb.TOPIC_DELETE, topic.name(), Map.of(AdminArgument.UNREAD.key(), "true"))
                 .thenRun(() -> KnownNames.of(call).remove(topic));
     }
 }

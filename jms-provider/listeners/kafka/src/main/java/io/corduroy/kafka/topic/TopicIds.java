@@ -69,7 +69,7 @@ public final class TopicIds {
         return Optional.ofNullable(names.get(id));
     }
 
-    /** The topic with an ID; fails as {@link Topics#find} does, or with {@code UNKNOWN_TOPIC_ID}. */
+    /** The topic with an ID; fails as {@link TopicResolver#find} does, or with {@code UNKNOWN_TOPIC_ID}. */
     public CompletableFuture<Topic> find(Uuid id) {
         String name = names.get(id);
         if (name == null) {
@@ -78,7 +78,7 @@ public final class TopicIds {
                             ? new RequestFailure(ErrorCode.NOT_LEADER, "the topic's log partition has no leader")
                             : unknown(id));
         }
-        return Topics.find(call, name)
+        return TopicResolver.find(call, name)
                 .exceptionallyCompose(failure -> CompletableFuture.failedFuture(
                         KafkaErrors.is(failure, ErrorCode.DESTINATION_UNKNOWN)
                                         || KafkaErrors.is(failure, ErrorCode.DESTINATION_CONFLICT)

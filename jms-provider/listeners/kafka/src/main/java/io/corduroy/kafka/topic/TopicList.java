@@ -50,7 +50,7 @@ public record TopicList(List<Topic> topics, Set<String> unavailable, List<Intege
                 .ask(call, home, Map.of())
                 .thenApply(rows -> {
                     List<Topic> found = rows.stream()
-                            .filter(row -> LayoutRows.isStream(row) && Topics.isLegal(LayoutRows.nameIn(row)))
+                            .filter(row -> LayoutRows.isStream(row) && TopicResolver.isLegal(LayoutRows.nameIn(row)))
                             .map(row -> LayoutRows.ofHome(call.session().image(), row))
                             .toList();
                     if (call.session().permissions().has(Right.MONITOR)) {
@@ -68,19 +68,19 @@ public record TopicList(List<Topic> topics, Set<String> unavailable, List<Intege
         if (image.partitions().stream().noneMatch(log -> LayoutQueries.of(call).isOnline(call, log.partition()))) {
             throw LayoutQueries.offline(offlineHomes.get(0));
         }
-        return Topics.heldRows(call, offlineHomes, Map.of()).thenAccept(rows -> {
+        return TopicResolver.heldRows(call, offlineHomes, Map.of()).thenAccept(rows -> {
             Permissions user = call.session().permissions();
             for (int home : offlineHomes) {
                 KnownNames.of(call).namesOn(image, home).stream()
-                        .filter(name -> user.sees(Topics.destination(name)))
+                        .filter(name -> user.sees(TopicResolver.destination(name)))
                         .forEach(unavailable::add);
             }
             rows.stream()
-                    .filter(row -> Topics.isLegal(LayoutRows.nameIn(row)))
+                    .filter(row -> TopicResolver.isLegal(LayoutRows.nameIn(row)))
                     .collect(Collectors.groupingBy(LayoutRows::nameIn))
-                    .forEach((name, shares) -> {
+                    .forEach((name, queuePartitions) -> {
                         unavailable.add(name);
-                        LayoutRows.ofShares(image, shares).ifPresent(topics::add);
+                        LayoutRows.ofQueuePartitions(image, queuePartitions).ifPresent(topics::add);
                     });
             topics.forEach(topic -> unavailable.remove(topic.name()));
         });

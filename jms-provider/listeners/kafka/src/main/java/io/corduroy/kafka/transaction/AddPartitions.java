@@ -6,7 +6,7 @@ import io.corduroy.kafka.api.Futures;
 import io.corduroy.kafka.api.KafkaErrors;
 import io.corduroy.kafka.api.KeyedLists;
 import io.corduroy.kafka.topic.Topic;
-import io.corduroy.kafka.topic.Topics;
+import io.corduroy.kafka.topic.TopicResolver;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.transaction.Caller;
 import io.corduroy.protocol.transaction.TopicPartitions;
@@ -69,7 +69,7 @@ final class AddPartitions {
     }
 
     private static CompletableFuture<Wanted> lookUp(Call call, TopicPartitions requested) {
-        return Topics.find(call, requested.topic())
+        return TopicResolver.find(call, requested.topic())
                 .thenApply(topic -> new Wanted(requested, topic, Errors.NONE))
                 .exceptionally(failure -> new Wanted(
                         requested,

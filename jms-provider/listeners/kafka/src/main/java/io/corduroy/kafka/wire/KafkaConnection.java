@@ -1,7 +1,7 @@
 package io.corduroy.kafka.wire;
 
 import io.corduroy.kafka.api.Acceptance;
-import io.corduroy.kafka.api.Apis;
+import io.corduroy.kafka.api.ApiTable;
 import io.corduroy.kafka.api.Call;
 import io.corduroy.kafka.api.ConnectionState;
 import io.corduroy.kafka.api.FailureLog;
@@ -73,10 +73,10 @@ public final class KafkaConnection implements LinkHandler<KafkaFrame> {
     }
 
     private final ListenerContext context;
-    private final Apis apis;
+    private final ApiTable apis;
     private final Link<KafkaFrame> link;
     private final NativeSession session;
-    private final Handshake handshake;
+    private final KafkaHandshake handshake;
     private final ConnectionState state;
     private final RequestMemory memory;
     private final RefusalLog refusals;
@@ -100,7 +100,7 @@ public final class KafkaConnection implements LinkHandler<KafkaFrame> {
     /** Call on the link's loop, when the link opens. */
     public KafkaConnection(
             ListenerContext context,
-            Apis apis,
+            ApiTable apis,
             MemoryBudget records,
             RequestMemory.Budgets requests,
             RefusalLog refusals,
@@ -115,7 +115,7 @@ public final class KafkaConnection implements LinkHandler<KafkaFrame> {
         this.failures = new FailureLog(refusals);
         this.session = new NativeSession(context.acceptor(), link, this::end);
         this.handshake =
-                new Handshake(apis, session, state, context.authenticator(), new NodeCheck(context.topology()));
+                new KafkaHandshake(apis, session, state, context.authenticator(), new NodeCheck(context.topology()));
     }
 
     /** A client that needs no password may stay idle, or begin with a large request. */
@@ -216,7 +216,7 @@ public final class KafkaConnection implements LinkHandler<KafkaFrame> {
     }
 
     private boolean needsLogin(ByteBuffer request) {
-        return !handshake.isAuthenticated() && !Handshake.covers(request.getShort(request.position()));
+        return !handshake.isAuthenticated() && !KafkaHandshake.covers(request.getShort(request.position()));
     }
 
     private boolean mayStart(ByteBuffer request) {
@@ -289,7 +289,7 @@ public final class KafkaConnection implements LinkHandler<KafkaFrame> {
         RequestHeader header = request.header();
         String clientId = Objects.requireNonNullElse(header.clientId(), "");
         session.nameClient(clientId);
-        if (Handshake.covers(header.apiKey().id)) {
+        if (KafkaHandshake.covers(header.apiKey().id)) {
             return handshake.handle(request);
         }
         Call call = new Call(header.apiVersion(), clientId, session, apis.state(), state, memory, failures);

@@ -43,7 +43,7 @@ public record KafkaRequest(RequestHeader header, AbstractRequest body, long foot
             short version = in.buffer().getShort(2);
             short headerVersion = key.requestHeaderVersion(version);
             RequestHeader header = new RequestHeader(new RequestHeaderData(in, headerVersion), headerVersion);
-            if (key == ApiKeys.API_VERSIONS && !Handshake.supportsApiVersions(version)) {
+            if (key == ApiKeys.API_VERSIONS && !KafkaHandshake.supportsApiVersions(version)) {
                 return new KafkaRequest(
                         header,
                         new ApiVersionsRequest(new ApiVersionsRequestData(), (short) 0),

@@ -1,6 +1,6 @@
 package io.corduroy.kafka.wire;
 
-import io.corduroy.kafka.api.Brokers;
+import io.corduroy.kafka.api.BrokerList;
 import io.corduroy.server.cluster.Topology;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.protocol.Errors;
@@ -16,7 +16,7 @@ record NodeCheck(Topology topology) {
             return Errors.NONE;
         }
         boolean meant =
-                request.nodeId() == topology.node() && request.clusterId().equals(Brokers.clusterId(topology));
+                request.nodeId() == topology.node() && request.clusterId().equals(BrokerList.clusterId(topology));
         return meant ? Errors.NONE : Errors.REBOOTSTRAP_REQUIRED;
     }
 }

@@ -1,7 +1,7 @@
 package io.corduroy.kafka.wire;
 
 import io.corduroy.kafka.api.KeyedLists;
-import io.corduroy.protocol.ShareLayout;
+import io.corduroy.protocol.QueueLayout;
 import java.nio.ByteBuffer;
 import java.util.EnumSet;
 import java.util.Set;
@@ -171,8 +171,8 @@ final class RequestReader extends ByteBufferAccessor {
         boolean isOfAssignments = key == ApiKeys.CREATE_TOPICS && entries > 0 && assignments.onList(length);
         if (entries > 0 && PARTITION_LISTS.contains(key)) {
             require(
-                    length <= ShareLayout.MAX_SHARES,
-                    "it has more than " + ShareLayout.MAX_SHARES + " partitions of a topic");
+                    length <= QueueLayout.MAX_QUEUE_PARTITIONS,
+                    "it has more than " + QueueLayout.MAX_QUEUE_PARTITIONS + " partitions of a topic");
         } else if (length > MAX_SHORT_ENTRIES && !UNKEYED.contains(key) && !isOfAssignments) {
             int max = entries == 0 && MaskedNames.APIS.contains(key) ? MAX_MASKED_ENTRIES : MAX_SHORT_ENTRIES;
             require(length <= max, "it has a list of more than " + max + " entries");

@@ -3,7 +3,7 @@ package io.corduroy.kafka.topic;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.protocol.MetadataImage;
-import io.corduroy.protocol.ShareLayout;
+import io.corduroy.protocol.QueueLayout;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -20,7 +20,7 @@ class LayoutRowsTest {
     /** As the second release makes them. */
     private static final String RELEASED_ID = "1a2b3c4d5e6f0401";
 
-    private static final String ID_WITH_HOME = ShareLayout.idWithHome(1_700_000_000_000L, 7);
+    private static final String ID_WITH_HOME = QueueLayout.idWithHome(1_700_000_000_000L, 7);
 
     private static Map<String, String> row(String id, int count, String layout) {
         return Map.of(
@@ -28,17 +28,17 @@ class LayoutRowsTest {
     }
 
     @Test
-    void aStreamOfAReleaseHasTheSameIdAtItsHomeAndItsShares() {
+    void aStreamOfAReleaseHasTheSameIdAtItsHomeAndItsQueuePartitions() {
         Topic atHome = LayoutRows.ofHome(IMAGE, row("7", 3, "1,2,3@" + RELEASED_ID));
-        Topic atShares = LayoutRows.ofShares(IMAGE, List.of(row("", 3, "1,2,3@" + RELEASED_ID)))
+        Topic atQueuePartitions = LayoutRows.ofQueuePartitions(IMAGE, List.of(row("", 3, "1,2,3@" + RELEASED_ID)))
                 .orElseThrow();
 
-        assertThat(atShares.uuid()).isEqualTo(atHome.uuid());
+        assertThat(atQueuePartitions.uuid()).isEqualTo(atHome.uuid());
         assertThat(LayoutRows.ofHome(IMAGE, row("7", 4, "1,2,3,1@" + RELEASED_ID))
                         .uuid())
                 .isEqualTo(atHome.uuid());
         assertThat(LeaderEpochs.of(IMAGE, atHome.firstEpoch())).isEqualTo(10);
-        assertThat(LeaderEpochs.of(IMAGE, atShares.firstEpoch())).isEqualTo(LeaderEpochs.NONE);
+        assertThat(LeaderEpochs.of(IMAGE, atQueuePartitions.firstEpoch())).isEqualTo(LeaderEpochs.NONE);
     }
 
     @Test
@@ -48,21 +48,21 @@ class LayoutRowsTest {
     }
 
     @Test
-    void partitionsThatNoShareListsAreShownOnTheHome() {
-        Topic topic = LayoutRows.ofShares(IMAGE, List.of(row("7", 3, "2,2@" + ID_WITH_HOME)))
+    void partitionsThatNoQueuePartitionListsAreShownOnTheHome() {
+        Topic topic = LayoutRows.ofQueuePartitions(IMAGE, List.of(row("7", 3, "2,2@" + ID_WITH_HOME)))
                 .orElseThrow();
 
         assertThat(topic.layout().partitions()).containsExactly(2, 2, LayoutRows.homeOf(IMAGE, "t"));
     }
 
     @Test
-    void sharesDoNotDescribeAnIncompleteWideningOrTwoStreams() {
+    void queuePartitionsDoNotDescribeAnIncompleteWideningOrTwoStreams() {
         Map<String, String> first = row("7", 2, "1,2@" + ID_WITH_HOME);
 
-        assertThat(LayoutRows.ofShares(IMAGE, List.of(first, row("7", 2, "1,2,3@" + ID_WITH_HOME))))
+        assertThat(LayoutRows.ofQueuePartitions(IMAGE, List.of(first, row("7", 2, "1,2,3@" + ID_WITH_HOME))))
                 .isEmpty();
-        assertThat(LayoutRows.ofShares(IMAGE, List.of(first, row("", 2, "1,2@" + RELEASED_ID))))
+        assertThat(LayoutRows.ofQueuePartitions(IMAGE, List.of(first, row("", 2, "1,2@" + RELEASED_ID))))
                 .isEmpty();
-        assertThat(LayoutRows.ofShares(IMAGE, List.of())).isEmpty();
+        assertThat(LayoutRows.ofQueuePartitions(IMAGE, List.of())).isEmpty();
     }
 }

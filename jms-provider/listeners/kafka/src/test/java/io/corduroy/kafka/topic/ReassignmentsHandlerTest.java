@@ -2,7 +2,7 @@ package io.corduroy.kafka.topic;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.corduroy.protocol.ShareLayout;
+import io.corduroy.protocol.QueueLayout;
 import io.corduroy.server.cluster.Topology;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +17,7 @@ class ReassignmentsHandlerTest {
             Map.of(2, new Topology.Move(List.of(1, 2, 3), List.of(4, 2, 3)));
 
     private static Topic topic(String name, Integer... logs) {
-        return new Topic(name, "1", new ShareLayout(List.of(logs), logs.length, ""), Uuid.ZERO_UUID);
+        return new Topic(name, "1", new QueueLayout(List.of(logs), logs.length, ""), Uuid.ZERO_UUID);
     }
 
     private static List<String> listed(ListPartitionReassignmentsRequestData request) {

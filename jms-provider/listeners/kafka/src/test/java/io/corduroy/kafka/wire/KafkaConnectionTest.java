@@ -3,7 +3,7 @@ package io.corduroy.kafka.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.broker.access.AccessPolicy;
-import io.corduroy.kafka.api.Apis;
+import io.corduroy.kafka.api.ApiTable;
 import io.corduroy.kafka.api.Call;
 import io.corduroy.kafka.api.MemoryBudget;
 import io.corduroy.kafka.api.RequestMemory;
@@ -17,14 +17,14 @@ import io.corduroy.server.access.NodeAccess;
 import io.corduroy.server.cluster.Topology;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.heap.Heap;
-import io.corduroy.server.link.FrontDoor;
+import io.corduroy.server.link.ClientAcceptor;
 import io.corduroy.server.link.LinkContext;
 import io.corduroy.server.listener.ListenerContext;
 import io.corduroy.server.listener.UserLinks;
 import io.corduroy.server.login.Authenticator;
 import io.corduroy.server.partition.ClientLogin;
 import io.corduroy.server.partition.ClientPort;
-import io.corduroy.server.partition.PartitionDoor;
+import io.corduroy.server.partition.PartitionAcceptor;
 import io.corduroy.transport.CloseReason;
 import io.corduroy.transport.Link;
 import io.corduroy.transport.LinkOptions;
@@ -64,7 +64,7 @@ class KafkaConnectionTest {
 
     private final Loops unused = Loops.start("unused", 1);
     private final ManualLoop loop = new ManualLoop();
-    private final Apis apis = new Apis(Heap.ofProcess());
+    private final ApiTable apis = new ApiTable(Heap.ofProcess());
     private final Socket socket = new Socket();
     private final MemoryBudget budget = new MemoryBudget(BUDGET_BYTES);
     private final NodeAccess access = new NodeAccess();
@@ -289,13 +289,13 @@ class KafkaConnectionTest {
 
     private ListenerContext context() {
         MetadataImage image = new MetadataImage(1, List.of(new MetadataImage.PartitionInfo(1, 1, "", 1, 1)));
-        FrontDoor acceptor = new FrontDoor(
+        ClientAcceptor acceptor = new ClientAcceptor(
                 new LinkContext(
                         1,
                         ProtocolCodec.ofServer(BUDGET_BYTES),
                         () -> image,
                         Optional::empty,
-                        LinkContext.ClusterDoor.NONE,
+                        LinkContext.ClusterAcceptor.NONE,
                         List.of(new SlowPartition()),
                         Authenticator.ANYBODY,
                         false,
@@ -323,7 +323,7 @@ class KafkaConnectionTest {
     }
 
     /** Responds only to Attach. */
-    private final class SlowPartition implements PartitionDoor {
+    private final class SlowPartition implements PartitionAcceptor {
         private @Nullable ClientPort port;
 
         @Override

@@ -17,8 +17,9 @@ final class MessageIds {
 
     static MessageId of(InboundMessage message, @Nullable ForeignHeader header, long brokerSequenceId) {
         boolean moved = message.origin().isElsewhere();
-        MessageId sent =
-                header != null && Extras.areIn(header) && !moved ? parse(header.messageId(), brokerSequenceId) : null;
+        MessageId sent = header != null && OpenWireExtraFields.areIn(header) && !moved
+                ? parse(header.messageId(), brokerSequenceId)
+                : null;
         if (sent != null) {
             return sent;
         }

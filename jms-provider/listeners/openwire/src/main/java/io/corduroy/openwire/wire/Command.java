@@ -54,7 +54,7 @@ public sealed interface Command {
             int commandId,
             boolean responseRequired,
             ConsumerId consumerId,
-            @Nullable Destination destination,
+            @Nullable WireDestination destination,
             boolean close,
             int prefetch)
             implements Command {}
@@ -96,7 +96,7 @@ public sealed interface Command {
             int commandId,
             boolean responseRequired,
             ProducerId producerId,
-            @Nullable Destination destination,
+            @Nullable WireDestination destination,
             boolean network,
             int windowSize)
             implements Command {}
@@ -107,7 +107,7 @@ public sealed interface Command {
             boolean responseRequired,
             ConsumerId consumerId,
             boolean browser,
-            Destination destination,
+            WireDestination destination,
             int prefetchSize,
             int maximumPendingMessageLimit,
             @Nullable String selector,
@@ -133,7 +133,7 @@ public sealed interface Command {
             implements Command {}
 
     /** Creates or deletes a destination. */
-    record DestinationInfo(int commandId, boolean responseRequired, Destination destination, boolean add)
+    record DestinationInfo(int commandId, boolean responseRequired, WireDestination destination, boolean add)
             implements Command {}
 
     /** A step of a transaction. Only {@link Operation#RECOVER} may lack the ID. */
@@ -183,7 +183,7 @@ public sealed interface Command {
             @Nullable MessageId firstMessageId,
             @Nullable MessageId lastMessageId,
             int messageCount,
-            @Nullable Failure poisonCause)
+            @Nullable WireException poisonCause)
             implements Command {
         /** In the order of their numbers. */
         public enum Kind {
@@ -241,7 +241,7 @@ public sealed interface Command {
     record Response(int correlationId) implements Command {}
 
     /** A command failed. */
-    record ExceptionResponse(int correlationId, Failure failure) implements Command {}
+    record ExceptionResponse(int correlationId, WireException failure) implements Command {}
 
     /** The vote of an XA prepare. */
     record IntegerResponse(int correlationId, int result) implements Command {}
@@ -261,23 +261,23 @@ public sealed interface Command {
     /** Delivers a message. Without one, it ends a pull or a browser. */
     record MessageDispatch(
             ConsumerId consumerId,
-            @Nullable Destination destination,
+            @Nullable WireDestination destination,
             @Nullable WireMessage message,
             boolean firstOfGroup)
             implements Command {
         public MessageDispatch(
-                ConsumerId consumerId, @Nullable Destination destination, @Nullable WireMessage message) {
+                ConsumerId consumerId, @Nullable WireDestination destination, @Nullable WireMessage message) {
             this(consumerId, destination, message, false);
         }
     }
 
     /** Tells an advisory consumer that a temporary destination exists or is gone; the sequence numbers the advisory message. */
-    record TemporaryAdvisory(ConsumerId consumerId, Destination temporary, boolean add, long sequence)
+    record TemporaryAdvisory(ConsumerId consumerId, WireDestination temporary, boolean add, long sequence)
             implements Command {}
 
     /** Returns bytes to a producer's window. */
     record ProducerAck(ProducerId producerId, int size) implements Command {}
 
     /** Reports a failure for which no caller waits. */
-    record ConnectionError(Failure failure) implements Command {}
+    record ConnectionError(WireException failure) implements Command {}
 }

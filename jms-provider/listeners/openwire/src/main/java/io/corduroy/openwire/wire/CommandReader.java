@@ -1,6 +1,6 @@
 package io.corduroy.openwire.wire;
 
-import static io.corduroy.openwire.wire.Structures.required;
+import static io.corduroy.openwire.wire.StructureReader.required;
 
 import io.corduroy.openwire.wire.Id.ConnectionId;
 import io.corduroy.openwire.wire.Id.ConsumerId;
@@ -18,58 +18,58 @@ final class CommandReader {
     private static final Command.TransactionInfo.Operation[] OPERATIONS = Command.TransactionInfo.Operation.values();
 
     private final WireInput in;
-    private final Structures fields;
+    private final StructureReader fields;
     private final int id;
     private final boolean respond;
 
     /** Reads the header that follows the type. */
     CommandReader(WireInput in) throws MalformedFrameException {
         this.in = in;
-        fields = new Structures(in);
+        fields = new StructureReader(in);
         id = in.readInt();
         respond = in.readBoolean();
     }
 
     Command read(int type) throws MalformedFrameException {
-        if (type >= Types.FIRST_MESSAGE && type <= Types.LAST_MESSAGE) {
-            return send(MESSAGES[type - Types.FIRST_MESSAGE]);
+        if (type >= TypeNumbers.FIRST_MESSAGE && type <= TypeNumbers.LAST_MESSAGE) {
+            return send(MESSAGES[type - TypeNumbers.FIRST_MESSAGE]);
         }
         return switch (type) {
-            case Types.MESSAGE_ACK -> messageAck();
-            case Types.MESSAGE_PULL -> messagePull();
-            case Types.TRANSACTION_INFO -> transactionInfo();
-            case Types.CONNECTION_INFO -> connectionInfo();
-            case Types.CONNECTION_CONTROL -> connectionControl();
-            case Types.SESSION_INFO -> new Command.SessionInfo(id, respond, fields.sessionId());
-            case Types.PRODUCER_INFO -> producerInfo();
-            case Types.CONSUMER_INFO -> consumerInfo();
-            case Types.CONSUMER_CONTROL -> consumerControl();
-            case Types.DESTINATION_INFO -> destinationInfo();
-            case Types.REMOVE_INFO -> new Command.RemoveInfo(id, respond, fields.objectId(), in.readLong());
-            case Types.REMOVE_SUBSCRIPTION_INFO -> removeSubscriptionInfo();
-            case Types.KEEP_ALIVE_INFO -> new Command.KeepAliveInfo(respond);
-            case Types.SHUTDOWN_INFO -> new Command.ShutdownInfo(id, respond);
-            case Types.BROKER_INFO -> unsupported("BrokerInfo (broker networks)");
-            case Types.BROKER_SUBSCRIPTION_INFO -> unsupported("BrokerSubscriptionInfo (broker networks)");
-            case Types.DISPATCH_NOTIFICATION -> unsupported("MessageDispatchNotification");
-            case Types.CONTROL_COMMAND -> unsupported("ControlCommand");
-            case Types.FLUSH_COMMAND -> unsupported("FlushCommand");
-            case Types.REPLAY_COMMAND -> unsupported("ReplayCommand");
-            case Types.CONNECTION_ERROR -> unsupported("ConnectionError");
-            case Types.PRODUCER_ACK -> unsupported("ProducerAck");
-            case Types.MESSAGE_DISPATCH -> unsupported("MessageDispatch");
-            case Types.RESPONSE,
-                    Types.EXCEPTION_RESPONSE,
-                    Types.DATA_RESPONSE,
-                    Types.DATA_ARRAY_RESPONSE,
-                    Types.INTEGER_RESPONSE -> unsupported("Response");
+            case TypeNumbers.MESSAGE_ACK -> messageAck();
+            case TypeNumbers.MESSAGE_PULL -> messagePull();
+            case TypeNumbers.TRANSACTION_INFO -> transactionInfo();
+            case TypeNumbers.CONNECTION_INFO -> connectionInfo();
+            case TypeNumbers.CONNECTION_CONTROL -> connectionControl();
+            case TypeNumbers.SESSION_INFO -> new Command.SessionInfo(id, respond, fields.sessionId());
+            case TypeNumbers.PRODUCER_INFO -> producerInfo();
+            case TypeNumbers.CONSUMER_INFO -> consumerInfo();
+            case TypeNumbers.CONSUMER_CONTROL -> consumerControl();
+            case TypeNumbers.DESTINATION_INFO -> destinationInfo();
+            case TypeNumbers.REMOVE_INFO -> new Command.RemoveInfo(id, respond, fields.objectId(), in.readLong());
+            case TypeNumbers.REMOVE_SUBSCRIPTION_INFO -> removeSubscriptionInfo();
+            case TypeNumbers.KEEP_ALIVE_INFO -> new Command.KeepAliveInfo(respond);
+            case TypeNumbers.SHUTDOWN_INFO -> new Command.ShutdownInfo(id, respond);
+            case TypeNumbers.BROKER_INFO -> unsupported("BrokerInfo (broker networks)");
+            case TypeNumbers.BROKER_SUBSCRIPTION_INFO -> unsupported("BrokerSubscriptionInfo (broker networks)");
+            case TypeNumbers.DISPATCH_NOTIFICATION -> unsupported("MessageDispatchNotification");
+            case TypeNumbers.CONTROL_COMMAND -> unsupported("ControlCommand");
+            case TypeNumbers.FLUSH_COMMAND -> unsupported("FlushCommand");
+            case TypeNumbers.REPLAY_COMMAND -> unsupported("ReplayCommand");
+            case TypeNumbers.CONNECTION_ERROR -> unsupported("ConnectionError");
+            case TypeNumbers.PRODUCER_ACK -> unsupported("ProducerAck");
+            case TypeNumbers.MESSAGE_DISPATCH -> unsupported("MessageDispatch");
+            case TypeNumbers.RESPONSE,
+                    TypeNumbers.EXCEPTION_RESPONSE,
+                    TypeNumbers.DATA_RESPONSE,
+                    TypeNumbers.DATA_ARRAY_RESPONSE,
+                    TypeNumbers.INTEGER_RESPONSE -> unsupported("Response");
             default -> throw new MalformedFrameException("it is not a known command");
         };
     }
 
     /** Reads the beginning of a frame that is too large. */
     Command readOversized(int type, int frameBytes) throws MalformedFrameException {
-        if (type < Types.FIRST_MESSAGE || type > Types.LAST_MESSAGE) {
+        if (type < TypeNumbers.FIRST_MESSAGE || type > TypeNumbers.LAST_MESSAGE) {
             throw new MalformedFrameException("it has " + frameBytes + " bytes, and is not a message");
         }
         ProducerId producer = fields.producerId();
@@ -79,9 +79,9 @@ final class CommandReader {
 
     private Command send(WireMessage.Kind kind) throws MalformedFrameException {
         ProducerId producer = fields.producerId();
-        Destination destination = required(fields.destination(), "destination");
+        WireDestination destination = required(fields.destination(), "destination");
         TransactionId transaction = fields.transactionId();
-        Destination original = fields.destination();
+        WireDestination original = fields.destination();
         MessageId messageId = required(fields.messageId(), "message ID");
         fields.transactionId(); // the original one
         String groupId = fields.string();
@@ -90,7 +90,7 @@ final class CommandReader {
         boolean persistent = in.readBoolean();
         long expirationMs = in.readLong();
         int priority = in.readByte();
-        Destination replyTo = fields.destination();
+        WireDestination replyTo = fields.destination();
         long timestampMs = in.readLong();
         String type = fields.string();
         ByteBuffer content = fields.bytes();
@@ -130,14 +130,14 @@ final class CommandReader {
 
     /** Returns whether the content is compressed. The other fields are for a broker to set. */
     private boolean restOfMessage(WireMessage.Kind kind) throws MalformedFrameException {
-        fields.skipId(Types.CONSUMER_ID); // target consumer
+        fields.skipId(TypeNumbers.CONSUMER_ID); // target consumer
         boolean compressed = in.readBoolean();
         in.skip(Integer.BYTES); // redelivery counter
-        fields.skipPath(Types.BROKER_ID);
+        fields.skipPath(TypeNumbers.BROKER_ID);
         in.skip(Long.BYTES); // arrival
         fields.skipString(); // user ID
         in.skip(2); // received by a bridge, droppable
-        fields.skipPath(Types.BROKER_ID); // cluster
+        fields.skipPath(TypeNumbers.BROKER_ID); // cluster
         in.skip(2 * Long.BYTES + 1); // broker in and out times, first of its group
         if (kind == WireMessage.Kind.BLOB) {
             fields.skipString(); // URL
@@ -171,7 +171,7 @@ final class CommandReader {
     }
 
     private Command transactionInfo() throws MalformedFrameException {
-        fields.skipId(Types.CONNECTION_ID);
+        fields.skipId(TypeNumbers.CONNECTION_ID);
         TransactionId transaction = fields.transactionId();
         Command.TransactionInfo.Operation operation = fields.oneOf(OPERATIONS, 0, "transaction command");
         if (operation != Command.TransactionInfo.Operation.RECOVER) {
@@ -185,7 +185,7 @@ final class CommandReader {
         String clientId = fields.string();
         String password = fields.string();
         String userName = fields.string();
-        boolean network = fields.skipPath(Types.BROKER_ID);
+        boolean network = fields.skipPath(TypeNumbers.BROKER_ID);
         network |= in.readBoolean(); // a standby broker's connector
         boolean manageable = in.readBoolean();
         in.skip(1); // client master
@@ -209,8 +209,8 @@ final class CommandReader {
 
     private Command producerInfo() throws MalformedFrameException {
         ProducerId producer = fields.producerId();
-        Destination destination = fields.destination();
-        boolean network = fields.skipPath(Types.BROKER_ID);
+        WireDestination destination = fields.destination();
+        boolean network = fields.skipPath(TypeNumbers.BROKER_ID);
         in.skip(1); // dispatch asynchronously
         return new Command.ProducerInfo(id, respond, producer, destination, network, in.readInt());
     }
@@ -218,7 +218,7 @@ final class CommandReader {
     private Command consumerInfo() throws MalformedFrameException {
         ConsumerId consumer = fields.consumerId();
         boolean browser = in.readBoolean();
-        Destination destination = required(fields.destination(), "destination");
+        WireDestination destination = required(fields.destination(), "destination");
         int prefetch = in.readInt();
         int pendingLimit = in.readInt();
         in.skip(1); // dispatch asynchronously
@@ -229,14 +229,14 @@ final class CommandReader {
         boolean exclusive = in.readBoolean();
         boolean retroactive = in.readBoolean();
         int priority = in.readByte();
-        boolean network = fields.skipPath(Types.BROKER_ID);
+        boolean network = fields.skipPath(TypeNumbers.BROKER_ID);
         if (in.readBoolean()) {
             return unsupported("ConsumerInfo with a bridge filter (broker networks)");
         }
         network |= in.readBoolean();
         boolean optimized = in.readBoolean();
         in.skip(1); // no range acknowledgments
-        network |= fields.skipPath(Types.CONSUMER_ID);
+        network |= fields.skipPath(TypeNumbers.CONSUMER_ID);
         return new Command.ConsumerInfo(
                 id,
                 respond,
@@ -256,7 +256,7 @@ final class CommandReader {
     }
 
     private Command consumerControl() throws MalformedFrameException {
-        Destination destination = fields.destination();
+        WireDestination destination = fields.destination();
         boolean close = in.readBoolean();
         ConsumerId consumer = fields.consumerId();
         int prefetch = in.readInt();
@@ -265,16 +265,16 @@ final class CommandReader {
     }
 
     private Command destinationInfo() throws MalformedFrameException {
-        fields.skipId(Types.CONNECTION_ID);
-        Destination destination = required(fields.destination(), "destination");
+        fields.skipId(TypeNumbers.CONNECTION_ID);
+        WireDestination destination = required(fields.destination(), "destination");
         boolean add = fields.oneOf(new Boolean[] {true, false}, 0, "destination command");
         in.skip(Long.BYTES); // timeout
-        fields.skipPath(Types.BROKER_ID);
+        fields.skipPath(TypeNumbers.BROKER_ID);
         return new Command.DestinationInfo(id, respond, destination, add);
     }
 
     private Command removeSubscriptionInfo() throws MalformedFrameException {
-        fields.skipId(Types.CONNECTION_ID);
+        fields.skipId(TypeNumbers.CONNECTION_ID);
         String name = Objects.requireNonNullElse(fields.string(), "");
         fields.skipString(); // client ID
         return new Command.RemoveSubscriptionInfo(id, respond, name);

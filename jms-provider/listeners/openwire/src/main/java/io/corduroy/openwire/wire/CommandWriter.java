@@ -25,42 +25,42 @@ final class CommandWriter {
         if (command instanceof Command.MessageDispatch dispatch) {
             dispatch(dispatch, null);
         } else if (command instanceof Command.Response response) {
-            response(Types.RESPONSE, response.correlationId());
+            response(TypeNumbers.RESPONSE, response.correlationId());
         } else if (command instanceof Command.ProducerAck ack) {
-            header(Types.PRODUCER_ACK);
+            header(TypeNumbers.PRODUCER_ACK);
             producerId(ack.producerId());
             out.writeInt(ack.size());
         } else if (command instanceof Command.IntegerResponse response) {
-            response(Types.INTEGER_RESPONSE, response.correlationId());
+            response(TypeNumbers.INTEGER_RESPONSE, response.correlationId());
             out.writeInt(response.result());
         } else if (command instanceof Command.ExceptionResponse response) {
-            response(Types.EXCEPTION_RESPONSE, response.correlationId());
+            response(TypeNumbers.EXCEPTION_RESPONSE, response.correlationId());
             failure(response.failure());
         } else if (command instanceof Command.DataArrayResponse response) {
-            response(Types.DATA_ARRAY_RESPONSE, response.correlationId());
+            response(TypeNumbers.DATA_ARRAY_RESPONSE, response.correlationId());
             flag(true);
             out.writeShort(response.ids().size());
             response.ids().forEach(this::xid);
         } else if (command instanceof Command.TemporaryAdvisory advisory) {
             advisory(advisory);
         } else if (command instanceof Command.KeepAliveInfo keepAlive) {
-            out.writeByte(Types.KEEP_ALIVE_INFO);
+            out.writeByte(TypeNumbers.KEEP_ALIVE_INFO);
             out.writeInt(0);
             flag(keepAlive.echoRequired());
         } else if (command instanceof Command.ConnectionError error) {
-            header(Types.CONNECTION_ERROR);
+            header(TypeNumbers.CONNECTION_ERROR);
             failure(error.failure());
             unset(1); // connection ID
         } else if (command instanceof Command.ConsumerControl control) {
-            header(Types.CONSUMER_CONTROL);
+            header(TypeNumbers.CONSUMER_CONTROL);
             destination(control.destination());
             flag(control.close());
             consumerId(control.consumerId());
             out.writeInt(control.prefetch());
             unset(3); // flush, start, stop
         } else if (command instanceof Command.BrokerInfo broker) {
-            header(Types.BROKER_INFO);
-            structure(Types.BROKER_ID);
+            header(TypeNumbers.BROKER_INFO);
+            structure(TypeNumbers.BROKER_ID);
             string(broker.brokerId());
             string(broker.brokerUrl());
             unset(1); // peers
@@ -69,7 +69,7 @@ final class CommandWriter {
         } else if (command instanceof Command.WireFormatInfo info) {
             WireFormats.write(info, out);
         } else if (command instanceof Command.ShutdownInfo) {
-            header(Types.SHUTDOWN_INFO);
+            header(TypeNumbers.SHUTDOWN_INFO);
         } else {
             throw new IllegalStateException(
                     "a broker does not send " + command.getClass().getSimpleName());
@@ -77,7 +77,7 @@ final class CommandWriter {
     }
 
     private void advisory(Command.TemporaryAdvisory advisory) {
-        Destination topic = advisory.temporary().advisoryTopic();
+        WireDestination topic = advisory.temporary().advisoryTopic();
         MessageId id = new MessageId(null, ADVISOR, advisory.sequence(), advisory.sequence());
         WireMessage message = new WireMessage(
                 WireMessage.Kind.PLAIN,
@@ -102,7 +102,7 @@ final class CommandWriter {
     }
 
     private void dispatch(Command.MessageDispatch dispatch, Command.@Nullable TemporaryAdvisory advisory) {
-        header(Types.MESSAGE_DISPATCH);
+        header(TypeNumbers.MESSAGE_DISPATCH);
         consumerId(dispatch.consumerId());
         destination(dispatch.destination());
         WireMessage message = dispatch.message();
@@ -116,12 +116,12 @@ final class CommandWriter {
 
     private void message(WireMessage message, Command.@Nullable TemporaryAdvisory advisory) {
         MessageId id = message.messageId();
-        header(Types.FIRST_MESSAGE + message.kind().ordinal());
+        header(TypeNumbers.FIRST_MESSAGE + message.kind().ordinal());
         producerId(id.producerId());
         destination(message.destination());
         unset(1); // transaction
         destination(message.originalDestination());
-        structure(Types.MESSAGE_ID);
+        structure(TypeNumbers.MESSAGE_ID);
         string(id.textView());
         producerId(id.producerId());
         out.writeLong(id.producerSequenceId());
@@ -140,7 +140,7 @@ final class CommandWriter {
         bytes(message.properties());
         flag(advisory != null);
         if (advisory != null) {
-            header(Types.DESTINATION_INFO);
+            header(TypeNumbers.DESTINATION_INFO);
             unset(1); // connection ID
             destination(advisory.temporary());
             flag(!advisory.add());
@@ -165,35 +165,35 @@ final class CommandWriter {
     }
 
     private void consumerId(ConsumerId id) {
-        structure(Types.CONSUMER_ID);
+        structure(TypeNumbers.CONSUMER_ID);
         string(id.connectionId());
         out.writeLong(id.sessionId());
         out.writeLong(id.value());
     }
 
     private void producerId(ProducerId id) {
-        structure(Types.PRODUCER_ID);
+        structure(TypeNumbers.PRODUCER_ID);
         string(id.connectionId());
         out.writeLong(id.value());
         out.writeLong(id.sessionId());
     }
 
     private void xid(XaTransactionId id) {
-        structure(Types.XA_TRANSACTION_ID);
+        structure(TypeNumbers.XA_TRANSACTION_ID);
         out.writeInt(id.formatId());
         bytes(ByteBuffer.wrap(id.globalTransactionId()));
         bytes(ByteBuffer.wrap(id.branchQualifier()));
     }
 
-    private void destination(@Nullable Destination destination) {
+    private void destination(@Nullable WireDestination destination) {
         flag(destination != null);
         if (destination != null) {
-            out.writeByte(Types.FIRST_DESTINATION + destination.kind().ordinal());
+            out.writeByte(TypeNumbers.FIRST_DESTINATION + destination.kind().ordinal());
             string(destination.name());
         }
     }
 
-    private void failure(Failure failure) {
+    private void failure(WireException failure) {
         flag(true);
         string(failure.className());
         string(failure.message().substring(0, Math.min(failure.message().length(), MAX_FAILURE_CHARS)));

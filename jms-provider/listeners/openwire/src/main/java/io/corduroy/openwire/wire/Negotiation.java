@@ -65,7 +65,7 @@ public record Negotiation(
     }
 
     /** An exception under the nearest class of the JDK or the JMS API, as this client names it. */
-    public Failure failure(Throwable exception) {
+    public WireException failure(Throwable exception) {
         Class<?> type = exception.getClass();
         while (!type.getName().startsWith(JAKARTA) && !type.getName().startsWith("java")) {
             type = Objects.requireNonNull(type.getSuperclass());
@@ -73,7 +73,7 @@ public record Negotiation(
         String name = jakartaExceptions ? type.getName() : type.getName().replace(JAKARTA, "javax.jms.");
         String text = Objects.requireNonNullElse(exception.getMessage(), "");
         // The wire has no field for an XA error code; clients look for it at the end of the text.
-        return new Failure(
+        return new WireException(
                 name,
                 exception instanceof XAException xa && xa.errorCode != 0
                         ? text + " xaErrorCode:" + xa.errorCode

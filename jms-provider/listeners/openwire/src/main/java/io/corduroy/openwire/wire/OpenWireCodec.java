@@ -42,7 +42,8 @@ public final class OpenWireCodec implements FrameCodec<Command> {
         WireInput in = new WireInput(frame);
         int type = in.readByte() & 0xff;
         try {
-            Command command = type == Types.WIRE_FORMAT_INFO ? WireFormats.read(in) : new CommandReader(in).read(type);
+            Command command =
+                    type == TypeNumbers.WIRE_FORMAT_INFO ? WireFormats.read(in) : new CommandReader(in).read(type);
             in.expectEnd();
             return command;
         } catch (MalformedFrameException e) {

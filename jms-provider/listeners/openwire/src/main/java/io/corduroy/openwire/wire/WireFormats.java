@@ -52,7 +52,7 @@ final class WireFormats {
         options.put(PROVIDER, info.providerName());
         options.put(PROVIDER_VERSION, info.providerVersion());
         ByteBuffer encoded = Primitives.encodeMap(options, false);
-        out.writeByte(Types.WIRE_FORMAT_INFO);
+        out.writeByte(TypeNumbers.WIRE_FORMAT_INFO);
         out.writeLong(MAGIC);
         out.writeInt(info.version());
         out.writeByte(1);

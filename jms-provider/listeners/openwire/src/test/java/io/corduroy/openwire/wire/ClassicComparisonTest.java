@@ -55,10 +55,10 @@ class ClassicComparisonTest {
         Classic classic = new Classic(version);
         for (int round = 0; round < 60; round++) {
             Command.Send send = (Command.Send) classic.send(classic.fill(new ActiveMQBytesMessage()));
-            Destination destination = send.message().destination();
+            WireDestination destination = send.message().destination();
             Id.ConsumerId consumer = new Id.ConsumerId(classic.text(true), classic.random.nextLong(), round);
             Id.XaTransactionId xid = new Id.XaTransactionId(round, classic.bytes(), classic.bytes());
-            Failure failure = new Failure("java.lang.SecurityException", classic.text(true));
+            WireException failure = new WireException("java.lang.SecurityException", classic.text(true));
             int number = classic.random.nextInt();
             for (Command command : List.of(
                     new Command.Response(number),
@@ -96,7 +96,7 @@ class ClassicComparisonTest {
         assertThat(new Classic(12).negotiation).isEqualTo(new Negotiation(12, 20_000, 10_000, false, Long.MAX_VALUE));
         assertThat(negotiate(13, 900, "6.0.1")).isEqualTo(new Negotiation(12, 900, 100, true, Long.MAX_VALUE));
         assertThat(negotiate(10, 900, "5.15.16").failure(new JMSException("x")))
-                .isEqualTo(new Failure("javax.jms.JMSException", "x"));
+                .isEqualTo(new WireException("javax.jms.JMSException", "x"));
         assertThat(negotiate(12, 900, ""))
                 .extracting(Negotiation::readIdleMs, Negotiation::writeIdleMs)
                 .containsExactly(1000, 300);
@@ -109,7 +109,7 @@ class ClassicComparisonTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void announcesTemporaryDestinations(boolean add) throws Exception {
-        Destination temporary = new Destination(Destination.Kind.TEMPORARY_TOPIC, "ID:a:1");
+        WireDestination temporary = new WireDestination(WireDestination.Kind.TEMPORARY_TOPIC, "ID:a:1");
 
         MessageDispatch dispatch = (MessageDispatch) new Classic(12)
                 .receive(new Command.TemporaryAdvisory(new Id.ConsumerId("c", -1, 1), temporary, add, 7));
@@ -120,9 +120,9 @@ class ClassicComparisonTest {
                 dispatch.getMessage().getDataStructure(),
                 "advisory");
         String watched = AdvisorySupport.TEMP_DESTINATION_COMPOSITE_ADVISORY_TOPIC.getPhysicalName();
-        assertThat(new Destination(Destination.Kind.TOPIC, watched).isTemporariesAdvisory())
+        assertThat(new WireDestination(WireDestination.Kind.TOPIC, watched).isTemporariesAdvisory())
                 .isTrue();
-        assertThat(new Destination(Destination.Kind.TOPIC, watched + ",ActiveMQ.Advisory.Queue")
+        assertThat(new WireDestination(WireDestination.Kind.TOPIC, watched + ",ActiveMQ.Advisory.Queue")
                         .isTemporariesAdvisory())
                 .isFalse();
     }
@@ -168,7 +168,7 @@ class ClassicComparisonTest {
         if (constant instanceof Command.TransactionInfo.Operation) {
             return TransactionInfo.class.getField(name).get(null);
         }
-        String type = constant instanceof Destination.Kind
+        String type = constant instanceof WireDestination.Kind
                 ? name.replace("TEMPORARY", "TEMP")
                 : (name + "_MESSAGE").replace("PLAIN_", "");
         return CommandTypes.class.getField("ACTIVEMQ_" + type).get(null);

@@ -75,7 +75,7 @@ class MalformedFramesTest {
         int before = CONSTRUCTED.get();
 
         assertThat(((Command.MessageAck) classic.send(ack)).poisonCause())
-                .isEqualTo(new Failure(CountedException.class.getName(), "cause"));
+                .isEqualTo(new WireException(CountedException.class.getName(), "cause"));
         assertThat(classic.send(new ExceptionResponse(ack.getPoisonCause()))).isInstanceOf(Command.Unsupported.class);
         assertThat(CONSTRUCTED).hasValue(before);
     }

@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 final class Orders implements AutoCloseable {
 
     private static final int UNANSWERED = 200;
-    private static final long PATIENCE_MS = 180_000;
+    private static final long TIMEOUT_MS = 180_000;
 
     private final String url;
     private final JMSContext sending;
@@ -86,7 +86,7 @@ final class Orders implements AutoCloseable {
     }
 
     private synchronized void awaitAnswered(int count) throws InterruptedException {
-        long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(PATIENCE_MS);
+        long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(TIMEOUT_MS);
         while (answers.size() < count) {
             long leftMs = TimeUnit.NANOSECONDS.toMillis(deadlineNs - System.nanoTime());
             assertThat(leftMs)
@@ -105,7 +105,7 @@ final class Orders implements AutoCloseable {
         sender.join();
         awaitAnswered(sent.size());
 
-        assertThat(InDoubt.afterRecovery(url, PATIENCE_MS)).isEmpty();
+        assertThat(InDoubt.afterRecovery(url, TIMEOUT_MS)).isEmpty();
         assertThat(Database.done()).containsExactlyInAnyOrderElementsOf(sent);
         synchronized (this) {
             assertThat(answers.keySet()).hasSameSizeAs(sent);

@@ -48,7 +48,7 @@ class PowerCutTest {
     /** Longer than the server's connections try to reconnect. */
     private static final long OUTAGE_MS = 25_000;
 
-    private static final long PATIENCE_MS = 240_000;
+    private static final long TIMEOUT_MS = 240_000;
     private static final String WEB_XML = """
             <web-app xmlns="https://jakarta.ee/xml/ns/jakartaee" version="6.0">
                 <context-param>
@@ -166,10 +166,10 @@ class PowerCutTest {
                 context.createProducer().send(context.createQueue("orders"), text);
             }
         } else {
-            CompletableFuture.anyOf(stopped, call(text)).get(PATIENCE_MS, TimeUnit.MILLISECONDS);
+            CompletableFuture.anyOf(stopped, call(text)).get(TIMEOUT_MS, TimeUnit.MILLISECONDS);
             assertThat(stopped).as("the request has ended before the gate").isDone();
         }
-        stopped.get(PATIENCE_MS, TimeUnit.MILLISECONDS);
+        stopped.get(TIMEOUT_MS, TimeUnit.MILLISECONDS);
         if (moment == Moment.AFTER || redelivered) {
             booked.add(text);
         }
@@ -187,7 +187,7 @@ class PowerCutTest {
 
     private void assertRecovered(String after) throws Exception {
         long startNs = System.nanoTime();
-        Await.atMost(PATIENCE_MS, () -> rows().containsAll(booked) && inDoubt().isEmpty());
+        Await.atMost(TIMEOUT_MS, () -> rows().containsAll(booked) && inDoubt().isEmpty());
 
         assertThat(inDoubt()).as("in doubt after " + after).isEmpty();
         assertThat(rows()).as("rows after " + after).containsExactlyInAnyOrderElementsOf(booked);

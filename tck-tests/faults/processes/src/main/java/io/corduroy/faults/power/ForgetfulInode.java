@@ -98,7 +98,7 @@ final class ForgetfulInode {
         if (real.size() < size) {
             real.write(size - 1, List.of(ByteBuffer.allocate(1)));
         }
-        real.force();
+        real.fsync();
         unsynced.clear();
     }
 

@@ -160,12 +160,12 @@ public final class ForgetfulStorage implements Storage {
     }
 
     @Override
-    public synchronized void forceDirectory() throws IOException {
+    public synchronized void fsyncDirectory() throws IOException {
         for (Operation each : unsynced) {
             each.step().run();
         }
         unsynced.clear();
-        real.forceDirectory();
+        real.fsyncDirectory();
     }
 
     /** Discards what was not fsynced, as the end of the process would. */
@@ -192,7 +192,7 @@ public final class ForgetfulStorage implements Storage {
         }
 
         @Override
-        public void force() throws IOException {
+        public void fsync() throws IOException {
             inode.fsync();
         }
 

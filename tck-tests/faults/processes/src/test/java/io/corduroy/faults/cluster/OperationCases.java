@@ -25,7 +25,7 @@ final class OperationCases {
     private static final int BACKLOG = 1_500;
 
     private static final int LIMIT = 10;
-    private static final String SHARES = "6";
+    private static final String QUEUE_PARTITIONS = "6";
     private static final String ALL = String.valueOf(MESSAGES);
     private static final String MISSING = "missing";
     private static final int RECEIVE_MS = 300;
@@ -94,13 +94,13 @@ final class OperationCases {
     }
 
     private Case deleteStream() throws JMSException {
-        createStream(SHARES);
+        createStream(QUEUE_PARTITIONS);
         send(false);
         return of(AdminVerb.TOPIC_DELETE, Map.of("unread", "true"), ALL, MISSING, OperationCases::records);
     }
 
     private Case deleteKafkaTopic() throws Exception {
-        createStream(SHARES);
+        createStream(QUEUE_PARTITIONS);
         send(false);
         Request request = new KafkaOperator(
                 kafka, admin -> admin.deleteTopics(List.of(name)).all());
@@ -112,13 +112,14 @@ final class OperationCases {
         send(false);
         Request request = new KafkaOperator(
                 kafka,
-                admin -> admin.createPartitions(Map.of(name, NewPartitions.increaseTo(Integer.parseInt(SHARES))))
+                admin -> admin.createPartitions(
+                                Map.of(name, NewPartitions.increaseTo(Integer.parseInt(QUEUE_PARTITIONS))))
                         .all());
         return atomic(
                 "CreatePartitions",
                 request,
                 "3 " + ALL,
-                SHARES + " " + ALL,
+                QUEUE_PARTITIONS + " " + ALL,
                 on -> on.sum(AdminVerb.TOPIC_STAT, "partitions") + " " + on.records());
     }
 
@@ -176,18 +177,18 @@ final class OperationCases {
     }
 
     private Case createSubscription() throws JMSException {
-        createStream(SHARES);
+        createStream(QUEUE_PARTITIONS);
         return command(
                 AdminVerb.SUBSCRIPTION_CREATE,
                 subscription(),
                 "0",
-                SHARES,
+                QUEUE_PARTITIONS,
                 on -> String.valueOf(
                         on.run(AdminVerb.STREAM_LAG, named(Map.of())).size()));
     }
 
     private Case deleteSubscription() throws JMSException {
-        createStream(SHARES);
+        createStream(QUEUE_PARTITIONS);
         run(AdminVerb.SUBSCRIPTION_CREATE, subscription());
         send(false);
         return command(AdminVerb.SUBSCRIPTION_DELETE, subscription(), ALL, "0", on -> on.subscribe(name));
@@ -196,7 +197,7 @@ final class OperationCases {
     private Case unsubscribe(boolean wildcard) throws JMSException {
         OperationCases stream = new OperationCases(connection, kafka, name + ".stream");
         String topic = wildcard ? name + ".*" : stream.name;
-        stream.createStream(SHARES);
+        stream.createStream(QUEUE_PARTITIONS);
         subscribe(topic);
         stream.send(false);
         Session session = connection.createSession();
@@ -204,7 +205,7 @@ final class OperationCases {
     }
 
     private Case replaceSubscription(boolean byTopic) throws JMSException {
-        createStream(SHARES);
+        createStream(QUEUE_PARTITIONS);
         subscribe(name);
         send(false);
         Session session = connection.createSession();
@@ -264,9 +265,9 @@ final class OperationCases {
         createStream("3");
         return of(
                 AdminVerb.TOPIC_ALTER,
-                Map.of("partitions", SHARES, "max-deliveries", "7"),
+                Map.of("partitions", QUEUE_PARTITIONS, "max-deliveries", "7"),
                 "3 unlimited",
-                SHARES + " 7",
+                QUEUE_PARTITIONS + " 7",
                 on -> {
                     Map<String, String> row =
                             on.run(AdminVerb.TOPIC_STAT, named(Map.of())).get(0);
@@ -275,12 +276,22 @@ final class OperationCases {
     }
 
     private Case createQueue() {
-        return of(AdminVerb.QUEUE_CREATE, Map.of("partitions", SHARES), MISSING, SHARES, OperationCases::partitions);
+        return of(
+                AdminVerb.QUEUE_CREATE,
+                Map.of("partitions", QUEUE_PARTITIONS),
+                MISSING,
+                QUEUE_PARTITIONS,
+                OperationCases::partitions);
     }
 
     private Case repartition() throws JMSException {
         run(AdminVerb.QUEUE_CREATE, named(Map.of("partitions", "3")));
-        return of(AdminVerb.QUEUE_ALTER, Map.of("partitions", SHARES), "3", SHARES, OperationCases::partitions);
+        return of(
+                AdminVerb.QUEUE_ALTER,
+                Map.of("partitions", QUEUE_PARTITIONS),
+                "3",
+                QUEUE_PARTITIONS,
+                OperationCases::partitions);
     }
 
     private Case of(AdminVerb verb, Map<String, String> arguments, String before, String after, Look look) {
@@ -309,15 +320,15 @@ final class OperationCases {
         return ((AdminConnection) connection).administer(verb, arguments);
     }
 
-    private void createStream(String shares) throws JMSException {
+    private void createStream(String queuePartitions) throws JMSException {
         run(
                 AdminVerb.TOPIC_CREATE,
-                named(Map.of("stream", "true", "partitions", shares, "max-deliveries", "unlimited")));
+                named(Map.of("stream", "true", "partitions", queuePartitions, "max-deliveries", "unlimited")));
     }
 
     private void fillQueue(Map<String, String> settings) throws JMSException {
         Map<String, String> all = named(settings);
-        all.putAll(Map.of("partitions", SHARES, "max-deliveries", "unlimited", "redelivery-delay", "0"));
+        all.putAll(Map.of("partitions", QUEUE_PARTITIONS, "max-deliveries", "unlimited", "redelivery-delay", "0"));
         run(AdminVerb.QUEUE_CREATE, all);
         send(true);
     }

@@ -33,8 +33,8 @@ class ForgetfulStorageTest {
         try (ForgetfulStorage storage = open()) {
             try (LogFile file = storage.create("a")) {
                 write(file, 0, "forced");
-                file.force();
-                storage.forceDirectory();
+                file.fsync();
+                storage.fsyncDirectory();
             }
             assertThat(read(storage, "a")).isEqualTo("forced");
         }
@@ -80,9 +80,9 @@ class ForgetfulStorageTest {
         }
         try (LogFile file = storage.create("a")) {
             write(file, 0, "old");
-            file.force();
+            file.fsync();
         }
-        storage.forceDirectory();
+        storage.fsyncDirectory();
     }
 
     private static void write(LogFile file, long offset, String text) throws IOException {

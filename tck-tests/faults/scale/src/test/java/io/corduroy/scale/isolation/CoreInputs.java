@@ -18,8 +18,8 @@ import static io.corduroy.harness.CorePackets.string;
 import static io.corduroy.harness.CorePackets.unlimitedCredit;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.corduroy.artemis.wire.Request;
-import io.corduroy.artemis.wire.WireMessage;
+import io.corduroy.artemis.wire.CoreRequest;
+import io.corduroy.artemis.wire.CoreWireMessage;
 import io.corduroy.harness.ArtemisClient;
 import io.corduroy.harness.ArtemisClient.Packet;
 import io.corduroy.harness.Await;
@@ -52,7 +52,7 @@ final class CoreInputs extends StreamSocketInputs {
 
     @Override
     public Set<String> entryPoints() {
-        return Stream.of(Request.class.getPermittedSubclasses())
+        return Stream.of(CoreRequest.class.getPermittedSubclasses())
                 .map(Class::getSimpleName)
                 .collect(Collectors.toSet());
     }
@@ -208,7 +208,8 @@ final class CoreInputs extends StreamSocketInputs {
 
     private static Map<String, Object> mostProperties(Object value) {
         Map<String, Object> properties = new HashMap<>(ANYCAST);
-        IntStream.range(2, WireMessage.MAX_PROPERTIES).forEach(i -> properties.put("" + (char) (0x1000 + i), value));
+        IntStream.range(2, CoreWireMessage.MAX_PROPERTIES)
+                .forEach(i -> properties.put("" + (char) (0x1000 + i), value));
         return properties;
     }
 

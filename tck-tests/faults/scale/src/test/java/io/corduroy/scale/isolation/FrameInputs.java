@@ -47,7 +47,7 @@ final class FrameInputs implements Catalogue {
                 input("Send", "the largest, on many connections", FrameInputs::largestSends),
                 input("Send", "pipelined, on many connections", FrameInputs::pipelinedSends),
                 input("SendRun", "the most sends, on many connections", FrameInputs::runs),
-                input("SendPiece FetchPiece", "the smallest chunks", FrameInputs::chunks),
+                input("SendChunk FetchChunk", "the smallest chunks", FrameInputs::chunks),
                 input("AwaitRoom ExceedLimit CheckRoom", "floods", FrameInputs::awaitRoom),
                 input("GatherTopics RoutesForgotten", "floods", FrameInputs::gatherTopics),
                 input("Credit", "many consumers that do not read", FrameInputs::unreadDeliveries),
@@ -149,7 +149,7 @@ final class FrameInputs implements Catalogue {
             peer.flood(
                             count + 1,
                             i -> i < count
-                                    ? new ClientFrame.SendPiece(1, producer, 1, i, true, chunk)
+                                    ? new ClientFrame.SendChunk(1, producer, 1, i, true, chunk)
                                     : new ClientFrame.Send(
                                             1,
                                             producer,
@@ -172,8 +172,8 @@ final class FrameInputs implements Catalogue {
             return peer.flood(
                             requests,
                             requests,
-                            i -> new ClientFrame.FetchPiece(1, ID, 1, LANE, sequence, i * 7_919 % count))
-                    .isAmong("Piece", "RESOURCE_EXHAUSTED")
+                            i -> new ClientFrame.FetchChunk(1, ID, 1, LANE, sequence, i * 7_919 % count))
+                    .isAmong("Chunk", "RESOURCE_EXHAUSTED")
                     .toString();
         }
     }

@@ -3,7 +3,7 @@ package io.corduroy.scale.isolation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.client.CorduroyConnectionFactory;
-import io.corduroy.http.Routes;
+import io.corduroy.http.HttpRouter;
 import io.corduroy.protocol.AdminVerb;
 import jakarta.jms.JMSContext;
 import jakarta.jms.Message;
@@ -47,7 +47,7 @@ final class HttpInputs implements Catalogue {
 
     @Override
     public Set<String> entryPoints() {
-        Set<String> routes = new HashSet<>(Routes.all());
+        Set<String> routes = new HashSet<>(HttpRouter.all());
         routes.removeAll(VerbInputs.entryPointsOf(AdminVerb.values()));
         return routes;
     }

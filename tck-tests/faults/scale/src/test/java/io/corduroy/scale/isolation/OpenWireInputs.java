@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.harness.Await;
 import io.corduroy.harness.OpenWireClient;
-import io.corduroy.openwire.message.Messages;
+import io.corduroy.openwire.message.OpenWireMessageConverter;
 import io.corduroy.protocol.AdminVerb;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -178,12 +178,12 @@ final class OpenWireInputs implements Catalogue {
         OpenWireClient client = clients.logIn();
         ActiveMQQueue queue = new ActiveMQQueue("values");
         ActiveMQMessage nulls = client.message(new ActiveMQStreamMessage(), queue, new byte[LARGEST_BYTES / 2]);
-        for (int i = 0; i < Messages.MAX_PROPERTIES; i++) {
+        for (int i = 0; i < OpenWireMessageConverter.MAX_PROPERTIES; i++) {
             nulls.setProperty(KafkaInputs.colliding(i), true);
         }
         ActiveMQMapMessage map = new ActiveMQMapMessage();
         client.message(map, queue, new byte[0]).clearBody();
-        for (int i = 0; i < Messages.MAX_MAP_ENTRIES; i++) {
+        for (int i = 0; i < OpenWireMessageConverter.MAX_MAP_ENTRIES; i++) {
             map.setInt("k" + i, i);
         }
         client.must(client.consumer(queue, 2));

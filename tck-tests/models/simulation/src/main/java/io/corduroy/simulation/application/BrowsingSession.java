@@ -91,7 +91,7 @@ public final class BrowsingSession extends SimulatedSession {
         Inbox.Arrived arrived = present.inbox.removeFirst();
         Delivery delivery = arrived.delivery();
         client.engine.taken(present.inbox.consumerId, 1);
-        if (delivery.pieces() == 0) {
+        if (delivery.chunks() == 0) {
             see(present, arrived, delivery.message());
             wake();
             return;

@@ -33,8 +33,8 @@ final class ChunkFetcher {
     }
 
     void begin() {
-        while (asked < delivery.pieces() && asked < got + AHEAD) {
-            client.engine.fetchPiece(
+        while (asked < delivery.chunks() && asked < got + AHEAD) {
+            client.engine.fetchChunk(
                     delivery.consumerId(),
                     delivery.lane(),
                     delivery.sequence(),
@@ -54,7 +54,7 @@ final class ChunkFetcher {
         }
         bytes.put(chunk);
         got++;
-        if (got == delivery.pieces()) {
+        if (got == delivery.chunks()) {
             ended = true;
             whole.accept(bytes.flip());
         } else {

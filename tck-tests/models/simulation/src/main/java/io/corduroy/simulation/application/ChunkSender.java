@@ -58,7 +58,7 @@ final class ChunkSender {
             sending.run();
             session.proceed();
         } else {
-            session.client.engine.sendPiece(
+            session.client.engine.sendChunk(
                     session.id(),
                     partition,
                     sequence,

@@ -13,11 +13,11 @@ import java.util.Set;
  * receives from two incarnations of a partition has been told of a gap by the time the connection has resumed.
  */
 final class InterruptionCheck {
-    private record Share(int consumerId, int partition) {}
+    private record QueuePartition(int consumerId, int partition) {}
 
     private final World world;
     private final String client;
-    private final Map<Share, Long> firstLives = new HashMap<>();
+    private final Map<QueuePartition, Long> firstLives = new HashMap<>();
     private final Set<Integer> told = new HashSet<>();
     private boolean interrupted;
 
@@ -42,7 +42,8 @@ final class InterruptionCheck {
     }
 
     void onNonDurableDelivery(Delivery delivery, long life) {
-        long first = firstLives.computeIfAbsent(new Share(delivery.consumerId(), delivery.partition()), share -> life);
+        long first = firstLives.computeIfAbsent(
+                new QueuePartition(delivery.consumerId(), delivery.partition()), queuePartition -> life);
         if (life != first && !interrupted && !told.contains(delivery.consumerId())) {
             world.violated(client + " was not told that consumer " + delivery.consumerId() + " lost its subscription");
         }

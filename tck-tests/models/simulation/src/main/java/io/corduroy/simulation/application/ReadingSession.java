@@ -98,8 +98,8 @@ final class ReadingSession extends SimulatedSession {
     private void receive(Inbox from) {
         Delivery delivery = from.removeFirst().delivery();
         TestMessage.Content content = TestMessage.read(delivery.message());
-        OffsetHistory.Place place =
-                new OffsetHistory.Place(plan.destination().withShare(delivery.streamPartition()), delivery.offset());
+        OffsetHistory.Place place = new OffsetHistory.Place(
+                plan.destination().withQueuePartition(delivery.streamPartition()), delivery.offset());
         history.read(
                 from.subscription,
                 new Ledger.Observation(

@@ -76,7 +76,7 @@ abstract class ReceivingSession extends SimulatedSession {
             slot.releaseExpired(delivery);
             return;
         }
-        if (delivery.pieces() == 0) {
+        if (delivery.chunks() == 0) {
             slot.onTaken();
             see(slot, arrived, delivery.message(), takenTick);
             return;

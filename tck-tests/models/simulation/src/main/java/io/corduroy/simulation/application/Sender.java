@@ -104,7 +104,7 @@ final class Sender {
         int partition = target.partition();
         SentMessage message =
                 session.client.ledger.sending(attributes, unit, partition, session.client.life(partition));
-        message.sentToShare(target.destination().share());
+        message.sentToQueuePartition(target.destination().queuePartition());
         if (route.explicit()) {
             session.client
                     .ledger
@@ -114,7 +114,7 @@ final class Sender {
                                     ? "sends to queues with a layout"
                                     : "sends to topics with a layout");
         }
-        if (route.isSpread()) {
+        if (route.isPartitioned()) {
             session.client.ledger.totals().count("sends to spread queues");
         }
         long sequence = lastSequences.merge(partition, 1L, Long::sum);
@@ -164,7 +164,7 @@ final class Sender {
         session.client.engine.send(
                 new SendRequest(
                         session.id(),
-                        attributes.destination().withShare(message.share()),
+                        attributes.destination().withQueuePartition(message.queuePartition()),
                         partition,
                         sequence,
                         message.isTransacted(),

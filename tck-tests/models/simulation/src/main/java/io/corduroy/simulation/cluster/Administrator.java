@@ -4,7 +4,7 @@ import io.corduroy.client.engine.Completion;
 import io.corduroy.metadata.ClusterImage;
 import io.corduroy.metadata.ClusterImage.Node;
 import io.corduroy.metadata.PartitionCounts;
-import io.corduroy.metadata.Placement;
+import io.corduroy.metadata.ReplicaPlacement;
 import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
@@ -40,8 +40,8 @@ public final class Administrator {
     private final boolean hasEnoughFounders;
 
     private final Chance growth;
-    private int lowestFactor = Placement.COPIES;
-    private int highestFactor = Placement.COPIES;
+    private int lowestFactor = ReplicaPlacement.COPIES;
+    private int highestFactor = ReplicaPlacement.COPIES;
     private Consumer<DestinationName> whenPlaced = queue -> {};
     private int placements;
     private boolean hasPlaced;
@@ -52,7 +52,7 @@ public final class Administrator {
         this.cluster = cluster;
         chance = world.chance("administrator");
         growth = world.chance("growth");
-        hasEnoughFounders = cluster.machines().size() >= Placement.COPIES;
+        hasEnoughFounders = cluster.machines().size() >= ReplicaPlacement.COPIES;
     }
 
     /** Sets the user of the queue that is created on added partitions. */
@@ -121,8 +121,8 @@ public final class Administrator {
 
     private void changeFactor() {
         int factor = growth.between(
-                cluster.mayLoseAReplica ? Placement.COPIES : 1,
-                Math.max(Placement.COPIES, cluster.machines().size()));
+                cluster.mayLoseAReplica ? ReplicaPlacement.COPIES : 1,
+                Math.max(ReplicaPlacement.COPIES, cluster.machines().size()));
         lowestFactor = Math.min(lowestFactor, factor);
         highestFactor = Math.max(highestFactor, factor);
         askForFactor(factor);
@@ -169,8 +169,8 @@ public final class Administrator {
 
     private void move() {
         List<Integer> nodes = shuffled(List.copyOf(cluster.metadata().nodes().keySet()));
-        if (nodes.size() >= Placement.COPIES) {
-            String to = nodes.subList(0, Placement.COPIES).stream()
+        if (nodes.size() >= ReplicaPlacement.COPIES) {
+            String to = nodes.subList(0, ReplicaPlacement.COPIES).stream()
                     .map(String::valueOf)
                     .collect(Collectors.joining(","));
             int partition = chance.between(1, cluster.partitionCount());
@@ -244,7 +244,7 @@ public final class Administrator {
         if (cluster.partitionCount() > cluster.settings.partitions()) {
             cluster.totals().count("runs with added partitions");
         }
-        if (cluster.metadata().replicationFactor() != Placement.COPIES) {
+        if (cluster.metadata().replicationFactor() != ReplicaPlacement.COPIES) {
             cluster.totals().count("runs with another replication factor");
         }
         tidy();
@@ -255,7 +255,7 @@ public final class Administrator {
         long staying = records.nodes().values().stream()
                 .filter(node -> !node.leaving())
                 .count();
-        if (staying < Placement.COPIES) {
+        if (staying < ReplicaPlacement.COPIES) {
             cluster.machines().stream().filter(this::isMissed).forEach(Machine::switchOn);
         }
         for (Node node : records.nodes().values()) {
@@ -263,12 +263,12 @@ public final class Administrator {
             if (node.draining()) {
                 ask(AdminVerb.CLUSTER_DRAIN, undone);
             }
-            if (node.leaving() && staying < Placement.COPIES) {
+            if (node.leaving() && staying < ReplicaPlacement.COPIES) {
                 ask(AdminVerb.CLUSTER_LEAVE, undone);
             }
         }
-        if (records.replicationFactor() != Placement.COPIES) {
-            askForFactor(Placement.COPIES);
+        if (records.replicationFactor() != ReplicaPlacement.COPIES) {
+            askForFactor(ReplicaPlacement.COPIES);
         } else if (!records.rebalancing() && !hasAllReplicas(records)) {
             ask(AdminVerb.CLUSTER_REBALANCE, Map.of());
         }
@@ -281,7 +281,7 @@ public final class Administrator {
     }
 
     private static boolean hasAllReplicas(ClusterImage records) {
-        return hasReplicas(records, Placement.COPIES, Placement.COPIES);
+        return hasReplicas(records, ReplicaPlacement.COPIES, ReplicaPlacement.COPIES);
     }
 
     private static boolean hasReplicas(ClusterImage records, int least, int most) {
@@ -294,7 +294,7 @@ public final class Administrator {
     public boolean isContent() {
         ClusterImage records = cluster.metadata();
         return !records.rebalancing()
-                && records.replicationFactor() == Placement.COPIES
+                && records.replicationFactor() == ReplicaPlacement.COPIES
                 && records.counts().map(PartitionCounts::active).orElse(0) == cluster.partitionCount()
                 && records.nodes().values().stream().noneMatch(node -> node.draining() || node.leaving())
                 && hasAllReplicas(records);

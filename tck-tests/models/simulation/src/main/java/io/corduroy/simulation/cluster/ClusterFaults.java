@@ -1,8 +1,8 @@
 package io.corduroy.simulation.cluster;
 
 import io.corduroy.metadata.ClusterImage.Partition;
-import io.corduroy.metadata.Fact.Nominated;
-import io.corduroy.metadata.Fact.Nomination;
+import io.corduroy.metadata.MetadataRecord.Nominated;
+import io.corduroy.metadata.MetadataRecord.Nomination;
 import io.corduroy.simulation.world.Chance;
 import io.corduroy.simulation.world.Ingredient;
 import io.corduroy.simulation.world.World;

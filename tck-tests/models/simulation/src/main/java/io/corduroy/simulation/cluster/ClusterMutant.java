@@ -1,6 +1,6 @@
 package io.corduroy.simulation.cluster;
 
-import io.corduroy.broker.Replication;
+import io.corduroy.broker.ReplicationStatus;
 import io.corduroy.log.PartitionLog;
 import io.corduroy.log.storage.Storage;
 import io.corduroy.replication.PeerMessage;
@@ -20,7 +20,7 @@ public interface ClusterMutant {
     }
 
     /** The engine's view of replication. */
-    default Replication replication(Replication right, PartitionLog log) {
+    default ReplicationStatus replication(ReplicationStatus right, PartitionLog log) {
         return right;
     }
 

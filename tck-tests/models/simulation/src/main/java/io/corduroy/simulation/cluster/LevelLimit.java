@@ -1,12 +1,12 @@
 package io.corduroy.simulation.cluster;
 
-import io.corduroy.broker.Replication;
+import io.corduroy.broker.ReplicationStatus;
 import io.corduroy.simulation.world.World;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 
 /** Holds a partition at the cluster level that the run allows. */
-record LevelLimit(Replication replica, World world) implements Replication {
+record LevelLimit(ReplicationStatus replica, World world) implements ReplicationStatus {
     @Override
     public int level() {
         return Math.min(replica.level(), world.clusterLevel());

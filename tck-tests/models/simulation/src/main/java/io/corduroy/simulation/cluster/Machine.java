@@ -3,7 +3,7 @@ package io.corduroy.simulation.cluster;
 import io.corduroy.log.sim.SimulatedCrash;
 import io.corduroy.log.sim.SimulatedDisk;
 import io.corduroy.log.storage.Storage;
-import io.corduroy.metadata.Fact;
+import io.corduroy.metadata.MetadataRecord;
 import io.corduroy.metadata.PartitionCounts;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.simulation.history.Totals;
@@ -154,7 +154,7 @@ final class Machine {
     }
 
     /** Proposes a metadata record to its process, as a peer would. */
-    void propose(Fact record) {
+    void propose(MetadataRecord record) {
         MachineProcess running = process;
         if (running != null) {
             running.propose(record);

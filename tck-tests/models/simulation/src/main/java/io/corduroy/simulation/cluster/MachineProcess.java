@@ -3,7 +3,7 @@ package io.corduroy.simulation.cluster;
 import io.corduroy.log.LogConfig;
 import io.corduroy.log.sim.SimulatedCrash;
 import io.corduroy.log.storage.Storage;
-import io.corduroy.metadata.Fact;
+import io.corduroy.metadata.MetadataRecord;
 import io.corduroy.metadata.PartitionCounts;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.InvalidArgumentException;
@@ -11,19 +11,19 @@ import io.corduroy.replication.ReplicaConfig;
 import io.corduroy.replication.wire.PeerFrame.Hello;
 import io.corduroy.server.admin.InternalClients;
 import io.corduroy.server.cluster.Cluster;
+import io.corduroy.server.cluster.ClusterEnvironment;
 import io.corduroy.server.cluster.ClusterHealth;
 import io.corduroy.server.cluster.PartitionHost;
-import io.corduroy.server.cluster.Peers;
-import io.corduroy.server.cluster.Surroundings;
+import io.corduroy.server.cluster.PeerTransport;
 import io.corduroy.server.config.ListenAddress;
 import io.corduroy.server.config.Settings;
 import io.corduroy.server.disk.DiskWatch;
 import io.corduroy.server.health.Problem;
-import io.corduroy.server.link.FrontDoor;
+import io.corduroy.server.link.ClientAcceptor;
 import io.corduroy.server.partition.DiskThreads;
 import io.corduroy.server.partition.MirrorGateway;
-import io.corduroy.server.partition.Neighbours;
 import io.corduroy.server.partition.NodeClock;
+import io.corduroy.server.partition.PartitionRouter;
 import io.corduroy.server.partition.PartitionRunner;
 import io.corduroy.simulation.node.NodeSettings;
 import io.corduroy.simulation.process.SimulatedDiskThread;
@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  * One incarnation of a node's process: the real server's partitions, replicas and links on simulated loops and disk
  * threads. It runs no events while it is suspended or after it has died.
  */
-final class MachineProcess extends SimulatedProcess implements Surroundings {
+final class MachineProcess extends SimulatedProcess implements ClusterEnvironment {
 
     private static final long SAMPLE_INTERVAL_US = 2_000_000;
 
@@ -68,24 +68,20 @@ final class MachineProcess extends SimulatedProcess implements Surroundings {
     void start() throws IOException {
         NodeSettings settings = cluster.settings;
         DiskThreads disks = startThreads(machine.chance.between(1, 2));
-        Neighbours neighbours = new Neighbours(settings.partitions(), Optional.empty());
-        neighbours.grow(machine.storedCounts);
-        diskWatch = neighbours.disk();
+        PartitionRouter router = new PartitionRouter(settings.partitions(), Optional.empty());
+        router.grow(machine.storedCounts);
+        diskWatch = router.disk();
         Storage observed = diskWatch.observe(machine.storage());
         if (cluster.mutant.watchesDisks()) {
             diskWatch.start(loopFor(0), observed, disks.read()::submit, true, () -> !machine.diskTrouble.isFull());
         }
-        neighbours.mirrorBudget().allow(cluster.mirrorKeepBytes);
+        router.mirrorBudget().allow(cluster.mirrorKeepBytes);
         PartitionHost host = new PartitionHost() {
             @Override
             public PartitionRunner add(int number) {
                 cluster.watchUpTo(number);
                 PartitionRunner runner = new PartitionRunner(
-                        number,
-                        loopFor(number - 1),
-                        disks,
-                        neighbours,
-                        NodeClock.of(machine::nowMs, machine::monotonicMs));
+                        number, loopFor(number - 1), disks, router, NodeClock.of(machine::nowMs, machine::monotonicMs));
                 partitions.add(new WatchedReplica(MachineProcess.this, runner));
                 return runner;
             }
@@ -95,15 +91,14 @@ final class MachineProcess extends SimulatedProcess implements Surroundings {
                 machine.storedCounts = counts;
             }
         };
-        List<PartitionRunner> runners = IntStream.rangeClosed(
-                        1, neighbours.counts().created())
+        List<PartitionRunner> runners = IntStream.rangeClosed(1, router.counts().created())
                 .mapToObj(host::add)
                 .toList();
         Cluster joining = new Cluster(
                 machine.config.with(Settings.NODE_ZONE, cluster.zoneOf.apply(machine.number)),
                 machine.number,
                 runners,
-                neighbours,
+                router,
                 disks,
                 observed,
                 (config, storage, runner, replication) ->
@@ -111,11 +106,10 @@ final class MachineProcess extends SimulatedProcess implements Surroundings {
                 this,
                 Optional.of(host));
         node = joining;
-        FrontDoor opened =
+        ClientAcceptor opened =
                 settings.acceptor(machine.number, joining::image, joining::elsewhere, joining.desk(), partitions);
-        opened.serveMirrors(new MirrorGateway(neighbours, this::newIdentity));
-        useInternalClients(
-                new InternalClients(machine.number, loopFor(0), opened, this::newIdentity, joining), neighbours);
+        opened.serveMirrors(new MirrorGateway(router, this::newIdentity));
+        useInternalClients(new InternalClients(machine.number, loopFor(0), opened, this::newIdentity, joining), router);
         if (cluster.mutant.sendsClientsAway()) {
             joining.whenImageChanges(opened::tell);
         }
@@ -147,7 +141,7 @@ final class MachineProcess extends SimulatedProcess implements Surroundings {
     }
 
     /** Proposes a metadata record to the other nodes. */
-    void propose(Fact record) {
+    void propose(MetadataRecord record) {
         SimulatedPeers told = others;
         if (told != null) {
             whenAwake(() -> told.noteAll(SimulatedPeers.PROPOSAL, record.encode()));
@@ -280,7 +274,7 @@ final class MachineProcess extends SimulatedProcess implements Surroundings {
     }
 
     @Override
-    public LogConfig logOfFacts() {
+    public LogConfig metadataLogConfig() {
         return cluster.metadataLog;
     }
 
@@ -300,7 +294,7 @@ final class MachineProcess extends SimulatedProcess implements Surroundings {
     }
 
     @Override
-    public Peers peers(Hello hello, Map<Integer, ListenAddress> nodes, Peers.Listener listener) {
+    public PeerTransport peers(Hello hello, Map<Integer, ListenAddress> nodes, PeerTransport.Listener listener) {
         incarnation = hello.incarnation();
         SimulatedPeers made = new SimulatedPeers(this, hello, nodes.keySet(), listener);
         others = made;

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /** One operation on its own destination, and the states that its response allows. */
 final class OperationCase {
-    private static final int SHARES = 4;
+    private static final int QUEUE_PARTITIONS = 4;
     private static final int MESSAGES = 8;
     private static final int LIMIT = 5;
     private static final long LOOK_AGAIN_US = 500_000;
@@ -70,7 +70,7 @@ final class OperationCase {
         String b = name + "b";
         String full = "{a=" + MESSAGES + "}";
         Map<String, String> subscription = Map.of("topic", a, "subscription", name, "shared", "true");
-        String subscribed = "{subscriptions=" + SHARES + "}";
+        String subscribed = "{subscriptions=" + QUEUE_PARTITIONS + "}";
         if (delayed) {
             filled(() -> createQueue(b, () -> changeDelayed(a, b)));
             return;
@@ -170,7 +170,8 @@ final class OperationCase {
     }
 
     private static Map<String, String> partitioned(String destination) {
-        return new TreeMap<>(Map.of("name", destination, "partitions", String.valueOf(SHARES), "layout", "even"));
+        return new TreeMap<>(
+                Map.of("name", destination, "partitions", String.valueOf(QUEUE_PARTITIONS), "layout", "even"));
     }
 
     private void resolve(Runnable then) {

@@ -1,12 +1,12 @@
 package io.corduroy.simulation.cluster;
 
+import io.corduroy.replication.PeerMessage;
 import io.corduroy.replication.PeerMessage.AppendAnswer;
 import io.corduroy.replication.PeerMessage.AppendRequest;
-import io.corduroy.replication.PeerMessage;
 import io.corduroy.replication.wire.PeerCodec;
+import io.corduroy.replication.wire.PeerFrame;
 import io.corduroy.replication.wire.PeerFrame.Hello;
 import io.corduroy.replication.wire.PeerFrame.Said;
-import io.corduroy.replication.wire.PeerFrame;
 import io.corduroy.simulation.history.Totals;
 import io.corduroy.simulation.network.FrameBytes;
 import io.corduroy.simulation.world.Chance;

@@ -113,7 +113,7 @@ final class ReplicationChecker {
         if (opening == null) {
             return;
         }
-        long fsyncedPosition = opening.log.forcedPosition();
+        long fsyncedPosition = opening.log.fsyncedPosition();
         if (fsyncedPosition != opening.fsyncedPosition) {
             opening.fsyncedPosition = fsyncedPosition;
             fsynced.put(new Copy(partition.process.machine.number, partition.number), fsyncedPosition);

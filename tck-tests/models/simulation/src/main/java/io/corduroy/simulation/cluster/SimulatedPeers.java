@@ -6,7 +6,7 @@ import io.corduroy.replication.wire.PeerFrame;
 import io.corduroy.replication.wire.PeerFrame.Hello;
 import io.corduroy.replication.wire.PeerFrame.Note;
 import io.corduroy.replication.wire.PeerFrame.Said;
-import io.corduroy.server.cluster.Peers;
+import io.corduroy.server.cluster.PeerTransport;
 import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.List;
@@ -17,7 +17,7 @@ import java.util.TreeSet;
  * One process's simulated peer transport. It knows the nodes of its configuration, of the metadata, and those that have
  * contacted it. It ignores decommissioned nodes.
  */
-final class SimulatedPeers implements Peers {
+final class SimulatedPeers implements PeerTransport {
 
     /** The note subject that proposes a metadata record to the controller. */
     static final int PROPOSAL = 3;

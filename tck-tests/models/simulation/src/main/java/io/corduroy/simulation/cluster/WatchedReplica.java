@@ -2,7 +2,7 @@ package io.corduroy.simulation.cluster;
 
 import io.corduroy.broker.PartitionEngine;
 import io.corduroy.broker.PartitionMessage;
-import io.corduroy.broker.Replication;
+import io.corduroy.broker.ReplicationStatus;
 import io.corduroy.log.CorruptLogException;
 import io.corduroy.log.OpenedLog;
 import io.corduroy.log.PartitionLog;
@@ -41,7 +41,7 @@ final class WatchedReplica extends WatchedPartition {
     static final class Opening {
         final PartitionEngine engine;
         final PartitionLog log;
-        final Replication replica;
+        final ReplicationStatus replica;
         long fsyncedPosition = -1;
         long commitPosition;
         long appliedPosition;
@@ -51,7 +51,7 @@ final class WatchedReplica extends WatchedPartition {
         @Nullable
         DispatchChecker watch;
 
-        Opening(PartitionEngine engine, PartitionLog log, Replication replica) {
+        Opening(PartitionEngine engine, PartitionLog log, ReplicationStatus replica) {
             this.engine = engine;
             this.log = log;
             this.replica = replica;
@@ -81,7 +81,7 @@ final class WatchedReplica extends WatchedPartition {
     }
 
     /** Opens the logs as the server does, with smaller sizes. */
-    Cluster.Opened open(Storage storage, Replication replication) throws IOException {
+    Cluster.Opened open(Storage storage, ReplicationStatus replication) throws IOException {
         NodeSettings settings = cluster.settings;
         process.onLongWork("partition " + number + " is opened");
         try {

@@ -1,7 +1,7 @@
 package io.corduroy.simulation.gateway;
 
 import io.corduroy.amqp.AmqpListener;
-import io.corduroy.amqp.message.Values;
+import io.corduroy.amqp.message.ValueScanner;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -67,7 +67,7 @@ final class AmqpWire extends Wire<ByteBuffer> {
     }
 
     private void send(Object performative) {
-        ByteBuffer frame = Values.encode(CodecFactory.getEncoder(), performative, HEADER_BYTES);
+        ByteBuffer frame = ValueScanner.encode(CodecFactory.getEncoder(), performative, HEADER_BYTES);
         write(frame.putInt(0, frame.remaining()).putInt(4, 2 << 24));
     }
 
@@ -113,7 +113,7 @@ final class AmqpWire extends Wire<ByteBuffer> {
             return NOTHING;
         }
         Object performative =
-                Values.decode(CodecFactory.getDecoder(), input.flip().position(HEADER_BYTES));
+                ValueScanner.decode(CodecFactory.getDecoder(), input.flip().position(HEADER_BYTES));
         Runnable effect = NOTHING;
         if (performative instanceof Transfer transfer) {
             effect = decodeMessage(transfer);
@@ -132,7 +132,7 @@ final class AmqpWire extends Wire<ByteBuffer> {
     }
 
     private Runnable decodeMessage(Transfer transfer) {
-        boolean redelivered = Values.decode(CodecFactory.getDecoder(), input) instanceof Header header
+        boolean redelivered = ValueScanner.decode(CodecFactory.getDecoder(), input) instanceof Header header
                 && header.getDeliveryCount() > 0;
         Runnable arrival = worker().onWritten(
                         OverloadWorkload.jobIn(StandardCharsets.ISO_8859_1.decode(input)), redelivered, () -> {

@@ -1,9 +1,9 @@
 package io.corduroy.simulation.gateway;
 
 import io.corduroy.openwire.wire.Command;
-import io.corduroy.openwire.wire.Destination;
 import io.corduroy.openwire.wire.Id;
 import io.corduroy.openwire.wire.Negotiation;
+import io.corduroy.openwire.wire.WireDestination;
 import io.corduroy.openwire.wire.WireMessage;
 import io.corduroy.simulation.world.Chance;
 import io.corduroy.simulation.world.World;
@@ -192,13 +192,13 @@ abstract class ClassicClient {
         });
     }
 
-    static Command consumerInfo(int id, Id.ConsumerId consumer, Destination from, int prefetch) {
+    static Command consumerInfo(int id, Id.ConsumerId consumer, WireDestination from, int prefetch) {
         return new Command.ConsumerInfo(
                 id, true, consumer, false, from, prefetch, 0, null, null, false, false, false, 0, false, false);
     }
 
     /** A persistent message, whose correlation ID is its number. */
-    final Command send(int id, Destination to, int number, int priority, Id.@Nullable TransactionId transaction) {
+    final Command send(int id, WireDestination to, int number, int priority, Id.@Nullable TransactionId transaction) {
         Id.ProducerId producer = new Id.ProducerId(name, 1, 1);
         WireMessage message = new WireMessage(
                 WireMessage.Kind.PLAIN,

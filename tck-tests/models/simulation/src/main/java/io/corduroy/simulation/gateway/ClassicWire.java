@@ -1,9 +1,9 @@
 package io.corduroy.simulation.gateway;
 
 import io.corduroy.openwire.wire.Command;
-import io.corduroy.openwire.wire.Destination;
 import io.corduroy.openwire.wire.Id;
 import io.corduroy.openwire.wire.Negotiation;
+import io.corduroy.openwire.wire.WireDestination;
 import io.corduroy.openwire.wire.WireMessage;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
@@ -24,7 +24,7 @@ final class ClassicWire extends Wire<Command> {
 
     @Override
     void consume(String queue) {
-        Destination from = new Destination(Destination.Kind.QUEUE, queue);
+        WireDestination from = new WireDestination(WireDestination.Kind.QUEUE, queue);
         write(Negotiation.offer(0, 0, ""));
         write(new Command.ConnectionInfo(
                 1, true, new Id.ConnectionId(name), name, null, null, false, false, false, false));

@@ -15,7 +15,7 @@ import io.corduroy.protocol.frame.Frame;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.link.QueryHandlers;
-import io.corduroy.server.listener.Channel;
+import io.corduroy.server.listener.EngineChannel;
 import io.corduroy.server.listener.OrderlyStop;
 import io.corduroy.simulation.network.LinkEnd;
 import io.corduroy.simulation.network.SimulatedLink;
@@ -245,22 +245,22 @@ final class GatewayProcess implements GatewayNode, Loop {
             }
 
             @Override
-            public Channel dial(int node, Channel engine) {
+            public EngineChannel dial(int node, EngineChannel engine) {
                 return new BrokerLink(engine);
             }
         };
     }
 
     /** An engine's link to the broker. It takes frames before it is open. */
-    private final class BrokerLink implements Channel, LinkEnd {
-        private final Channel engine;
+    private final class BrokerLink implements EngineChannel, LinkEnd {
+        private final EngineChannel engine;
         private final SimulatedLink.Side side;
         private final List<Runnable> beforeOpen = new ArrayList<>();
         private @Nullable ClientInstanceId instance;
         private boolean opened;
         private boolean ended;
 
-        BrokerLink(Channel engine) {
+        BrokerLink(EngineChannel engine) {
             this.engine = engine;
             side = stage.network.connect(stage.addresses.get(0), this);
             sides.removeIf(SimulatedLink.Side::isClosed);

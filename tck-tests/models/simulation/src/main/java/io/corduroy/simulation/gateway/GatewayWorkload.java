@@ -1,6 +1,6 @@
 package io.corduroy.simulation.gateway;
 
-import io.corduroy.openwire.wire.Destination;
+import io.corduroy.openwire.wire.WireDestination;
 import io.corduroy.simulation.node.SimulatedNode;
 import io.corduroy.simulation.script.Stage;
 import io.corduroy.simulation.world.Chance;
@@ -14,7 +14,7 @@ import java.util.TreeMap;
 /** Senders and competing workers on two gateways, with the stops and faults that the seed draws. */
 public final class GatewayWorkload {
     /** The queue of the jobs. */
-    public static final Destination QUEUE = new Destination(Destination.Kind.QUEUE, "jobs");
+    public static final WireDestination QUEUE = new WireDestination(WireDestination.Kind.QUEUE, "jobs");
 
     private static final int GATEWAYS = 2;
     private static final long HEAP_BYTES = 256 << 20;

@@ -1,7 +1,7 @@
 package io.corduroy.simulation.gateway;
 
 import io.corduroy.broker.record.Feature;
-import io.corduroy.openwire.message.Messages;
+import io.corduroy.openwire.message.OpenWireMessageConverter;
 import io.corduroy.openwire.wire.Command;
 import io.corduroy.openwire.wire.Primitives;
 import io.corduroy.openwire.wire.WireMessage;
@@ -85,8 +85,8 @@ final class Jobs {
         ByteBuffer properties = message.properties();
         try {
             return properties != null
-                    && Primitives.readMap(properties.duplicate(), Messages.MAX_PROPERTIES)
-                            .containsKey(Messages.REDELIVERY_DELAY);
+                    && Primitives.readMap(properties.duplicate(), OpenWireMessageConverter.MAX_PROPERTIES)
+                            .containsKey(OpenWireMessageConverter.REDELIVERY_DELAY);
         } catch (MalformedFrameException e) {
             throw new IllegalStateException(e);
         }

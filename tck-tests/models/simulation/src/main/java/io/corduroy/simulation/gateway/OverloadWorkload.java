@@ -132,7 +132,7 @@ public final class OverloadWorkload {
     private void look() {
         BufferBudget buffers = process.buffers();
         stage.totals.add("moments with scarce memory for output", buffers.isOutputScarce() ? 1 : 0);
-        stage.totals.add("moments with scarce memory for tracking", process.gateway.deliveryShare() < 64 ? 1 : 0);
+        stage.totals.add("moments with scarce memory for tracking", process.gateway.deliveryAllowance() < 64 ? 1 : 0);
         long half = process.heapBytes() / 2;
         require(
                 buffers.usedBytes() <= half + (long) workers.size() * SOCKET_BYTES

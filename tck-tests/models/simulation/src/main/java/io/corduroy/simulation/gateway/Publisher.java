@@ -1,8 +1,8 @@
 package io.corduroy.simulation.gateway;
 
 import io.corduroy.openwire.wire.Command.TransactionInfo.Operation;
-import io.corduroy.openwire.wire.Destination;
 import io.corduroy.openwire.wire.Id;
+import io.corduroy.openwire.wire.WireDestination;
 
 /** Subscribes by wildcard to the topics of its own open transaction. The subscription waits for the commit, which must not wait for it. */
 final class Publisher extends ClassicClient {
@@ -25,10 +25,10 @@ final class Publisher extends ClassicClient {
         Id.TransactionId transaction = new Id.LocalTransactionId(++round);
         write(step(0, transaction, Operation.BEGIN));
         for (int topic = 0; topic < TOPICS; topic++) {
-            write(send(0, new Destination(Destination.Kind.TOPIC, "prices." + topic), topic, 4, transaction));
+            write(send(0, new WireDestination(WireDestination.Kind.TOPIC, "prices." + topic), topic, 4, transaction));
         }
         after(chance.between(0, 500_000L), () -> {
-            Destination pattern = new Destination(Destination.Kind.TOPIC, "prices.>");
+            WireDestination pattern = new WireDestination(WireDestination.Kind.TOPIC, "prices.>");
             ask(id -> consumerInfo(id, new Id.ConsumerId(name, 2, 1), pattern, 10), subscribed -> {});
             after(chance.between(0, 100_000L), () -> commit(transaction));
         });
@@ -52,7 +52,7 @@ final class Publisher extends ClassicClient {
         unanswered = count;
         for (int topic = 0; topic < count; topic++) {
             Id.ConsumerId consumer = new Id.ConsumerId(name, 3, topic + 1);
-            Destination quotes = new Destination(Destination.Kind.TOPIC, "quotes." + topic % TOPICS);
+            WireDestination quotes = new WireDestination(WireDestination.Kind.TOPIC, "quotes." + topic % TOPICS);
             ask(id -> consumerInfo(id, consumer, quotes, 10), subscribed -> {
                 if (--unanswered == 0) {
                     close(-1, true);

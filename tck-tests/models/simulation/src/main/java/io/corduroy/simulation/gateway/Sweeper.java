@@ -1,14 +1,14 @@
 package io.corduroy.simulation.gateway;
 
 import io.corduroy.openwire.wire.Command;
-import io.corduroy.openwire.wire.Destination;
 import io.corduroy.openwire.wire.Id;
+import io.corduroy.openwire.wire.WireDestination;
 import io.corduroy.openwire.wire.WireMessage;
 import java.util.List;
 
 /** At the end of a run, consumes what is left in the queue and in the dead-letter queue. */
 final class Sweeper extends ClassicClient {
-    private static final Destination DEAD_LETTERS = new Destination(Destination.Kind.QUEUE, "DLQ");
+    private static final WireDestination DEAD_LETTERS = new WireDestination(WireDestination.Kind.QUEUE, "DLQ");
 
     private final List<Id.ConsumerId> consumers = List.of(new Id.ConsumerId(name, 1, 1), new Id.ConsumerId(name, 1, 2));
 

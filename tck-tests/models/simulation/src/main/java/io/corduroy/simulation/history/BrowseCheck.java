@@ -12,9 +12,9 @@ import java.util.function.IntToLongFunction;
  */
 public final class BrowseCheck {
 
-    private record Share(int partition, int number) {}
+    private record QueuePartition(int partition, int number) {}
 
-    private record OrderKey(Share share, String session, int priority, boolean persistent) {}
+    private record OrderKey(QueuePartition queuePartition, String session, int priority, boolean persistent) {}
 
     private final Ledger ledger;
     private final SubscriptionRecord queue;
@@ -23,7 +23,7 @@ public final class BrowseCheck {
     private final Set<Long> shown = new HashSet<>();
     private final Map<OrderKey, Long> lastInOrder = new HashMap<>();
     /** By share, because the shares of a partitioned queue are browsed interleaved. */
-    private final Map<Share, Integer> lowestPriority = new HashMap<>();
+    private final Map<QueuePartition, Integer> lowestPriority = new HashMap<>();
 
     BrowseCheck(Ledger ledger, SubscriptionRecord queue, String browser, long beganTick) {
         this.ledger = ledger;
@@ -53,15 +53,16 @@ public final class BrowseCheck {
 
     private void judgeOrder(SentMessage message, int partition) {
         SentMessage.Attributes attributes = message.attributes;
-        Share share = new Share(partition, message.share());
-        Integer lowest = lowestPriority.put(share, attributes.priority());
+        QueuePartition queuePartition = new QueuePartition(partition, message.queuePartition());
+        Integer lowest = lowestPriority.put(queuePartition, attributes.priority());
         if (lowest != null && attributes.priority() > lowest) {
             ledger.world.violated("shown after messages of priority " + lowest + ": " + message + " to " + browser);
         }
         if (attributes.deliveryDelayMs() > 0) {
             return;
         }
-        OrderKey key = new OrderKey(share, attributes.session(), attributes.priority(), attributes.persistent());
+        OrderKey key =
+                new OrderKey(queuePartition, attributes.session(), attributes.priority(), attributes.persistent());
         Long before = lastInOrder.put(key, message.number);
         if (before != null && before > message.number) {
             ledger.world.violated("shown out of order: " + message + " to " + browser + " after message " + before);

@@ -31,7 +31,7 @@ public final class OffsetHistory {
 
     /** A message of a stream has reached a client, by a read or a subscription. */
     public void delivered(SubscriptionRecord to, Delivery delivery) {
-        Place place = new Place(to.destination.withShare(delivery.streamPartition()), delivery.offset());
+        Place place = new Place(to.destination.withQueuePartition(delivery.streamPartition()), delivery.offset());
         long number = TestMessage.numberOf(delivery.message());
         SentMessage message = ledger.messages.get(number);
         if (message == null) {
@@ -130,11 +130,11 @@ public final class OffsetHistory {
     }
 
     private boolean keepsAll(DestinationName stream) {
-        DestinationSettings settings = ledger.settingsOf(stream.withShare(0));
+        DestinationSettings settings = ledger.settingsOf(stream.withQueuePartition(0));
         return settings.retentionBytes() == 0 && (settings.retentionMs() == 0 || settings.retentionMs() >= 3_600_000);
     }
 
     private static String describe(Place place) {
-        return "offset " + place.offset + " of " + place.partition.name() + "/" + place.partition.share();
+        return "offset " + place.offset + " of " + place.partition.name() + "/" + place.partition.queuePartition();
     }
 }

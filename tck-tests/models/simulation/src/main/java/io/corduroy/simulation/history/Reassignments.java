@@ -48,9 +48,9 @@ public final class Reassignments {
 
     /** A consumer is closed. */
     public void onClosed(ClientInstanceId client, int consumerId) {
-        Tenure tenure = tenures.remove(new Receiver(client, consumerId));
-        if (tenure != null) {
-            tenure.ended = true;
+        Tenure lease = tenures.remove(new Receiver(client, consumerId));
+        if (lease != null) {
+            lease.ended = true;
         }
     }
 
@@ -79,8 +79,8 @@ public final class Reassignments {
             viaCompetitor.computeIfAbsent(receiver, any -> new HashSet<>()).add(number);
         }
         Map<Receiver, Tenure> all = receivers.computeIfAbsent(message, any -> new HashMap<>());
-        all.forEach((earlier, tenure) -> {
-            if (!earlier.equals(receiver) && (tenure.ended || dropped.test(earlier.client))) {
+        all.forEach((earlier, lease) -> {
+            if (!earlier.equals(receiver) && (lease.ended || dropped.test(earlier.client))) {
                 reassigned.computeIfAbsent(receiver, any -> new HashSet<>()).add(number);
             }
         });

@@ -59,7 +59,7 @@ final class RedeliveryOrder {
                 receiver,
                 consumption.subscription,
                 attributes.session(),
-                attributes.destination().withShare(message.share()),
+                attributes.destination().withQueuePartition(message.queuePartition()),
                 message.partition,
                 attributes.priority(),
                 attributes.persistent(),

@@ -38,10 +38,11 @@ public final class RetentionCheck {
             long unmeasured,
             long oldestMs) {
 
-        private Retained with(List<Retained> shares) {
-            List<Long> together =
-                    shares.stream().flatMap(share -> share.numbers.stream()).toList();
-            return new Retained(destination.withShare(0), settings, together, bytes, unmeasured, oldestMs);
+        private Retained with(List<Retained> queuePartitions) {
+            List<Long> together = queuePartitions.stream()
+                    .flatMap(queuePartition -> queuePartition.numbers.stream())
+                    .toList();
+            return new Retained(destination.withQueuePartition(0), settings, together, bytes, unmeasured, oldestMs);
         }
 
         /** Whether no bound can have been reached in a run. */
@@ -76,10 +77,12 @@ public final class RetentionCheck {
         for (Retained each : all) {
             judgeBounds(each);
             byDestination
-                    .computeIfAbsent(each.destination.withShare(0), name -> new ArrayList<>())
+                    .computeIfAbsent(each.destination.withQueuePartition(0), name -> new ArrayList<>())
                     .add(each);
         }
-        byDestination.values().forEach(shares -> judgeWhole(shares.get(0).with(shares)));
+        byDestination
+                .values()
+                .forEach(queuePartitions -> judgeWhole(queuePartitions.get(0).with(queuePartitions)));
     }
 
     private static int count(List<Retained> all) {

@@ -23,7 +23,7 @@ final class SenderOrder {
         Key key = new Key(
                 consumer,
                 attributes.sender(),
-                attributes.destination().withShare(message.share()),
+                attributes.destination().withQueuePartition(message.queuePartition()),
                 message.partition,
                 attributes.priority(),
                 attributes.persistent());

@@ -41,7 +41,7 @@ public final class SentMessage {
     final long sentAtMs;
     final int partition;
 
-    private int share;
+    private int queuePartition;
     final long sentInLife;
 
     /** The partitions that it was forwarded to, each with its incarnation at the time. */
@@ -105,12 +105,12 @@ public final class SentMessage {
     }
 
     /** Which of its destination's shares on the partition it was sent to. */
-    public int share() {
-        return share;
+    public int queuePartition() {
+        return queuePartition;
     }
 
-    public void sentToShare(int number) {
-        share = number;
+    public void sentToQueuePartition(int number) {
+        queuePartition = number;
     }
 
     /** Whether no partition that held it has crashed since; otherwise it may be lost unless it is persistent (3.4.10). */

@@ -60,7 +60,7 @@ final class JmsWriter {
     private void send(Unit unit, boolean transacted, Consumer<Optional<Failure>> ended) {
         Topic.Partition partition = traffic.anyPartition(connection.chance);
         Write write = traffic.write(unit, partition, connection.chance);
-        publisher.sendToShare(
+        publisher.sendToQueuePartition(
                 partition.topic().name,
                 partition.index(),
                 write.key,

@@ -5,7 +5,7 @@ import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
-import io.corduroy.protocol.ShareLayout;
+import io.corduroy.protocol.QueueLayout;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.simulation.records.Cleanup;
@@ -43,7 +43,7 @@ final class Topic {
     /** Repeats each step until it succeeds. */
     void create(KafkaStage stage, ScriptedConnection admin, KafkaClient client, Runnable next) {
         Runnable again = () -> create(stage, admin, client, next);
-        Runnable open = () -> admin.engine.openShares(
+        Runnable open = () -> admin.engine.openQueuePartitions(
                 name, admin.then(done -> locate(stage, admin, client, next), failure -> again.run()));
         new AdminOperation(admin.engine, admin.then(rows -> open.run(), failure -> {
                     stage.count("creations failed with " + failure.code());
@@ -87,13 +87,13 @@ final class Topic {
                                 rows -> open(
                                         stage,
                                         client,
-                                        ShareLayout.of(rows.get(0), stage.homeOf(name), modulus),
+                                        QueueLayout.of(rows.get(0), stage.homeOf(name), modulus),
                                         () -> admin.after(0, next)),
                                 failure -> locate(stage, admin, client, next)))
                 .execute(new AdminRequest(AdminVerb.TOPIC_LAYOUT, Map.of("name", name.name())));
     }
 
-    private void open(KafkaStage stage, KafkaClient client, ShareLayout layout, Runnable next) {
+    private void open(KafkaStage stage, KafkaClient client, QueueLayout layout, Runnable next) {
         int index = partitions.size();
         if (index == partitionCount) {
             next.run();

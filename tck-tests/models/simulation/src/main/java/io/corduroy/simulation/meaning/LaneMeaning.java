@@ -65,7 +65,7 @@ final class LaneMeaning {
                     s,
                     subscription.releasedCount(number, s) + (s < progress.redeliveredBelow() ? 1 : 0),
                     subscription.releaser(number, s),
-                    subscription.restsUntilMs(number, s));
+                    subscription.redeliveryDueMs(number, s));
         }
         meaning.rows.add(
                 "the progress (subscription, depth, start, marks, replay) in " + name,

@@ -4,7 +4,7 @@ import io.corduroy.broker.lane.LaneMemory;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.StateReader;
 import io.corduroy.broker.state.StateSnapshot;
-import io.corduroy.broker.state.message.Liveness;
+import io.corduroy.broker.state.message.LiveRecordCounter;
 import io.corduroy.log.CheckpointState;
 import io.corduroy.log.KeptEntry;
 import java.io.IOException;
@@ -40,7 +40,7 @@ public final class MemoryCheckpoint implements CheckpointState.Sink, LaneMemory.
     }
 
     /** Reads it into a new state. */
-    public PartitionState restore(Liveness durable, Liveness transients, LaneMemory memory) {
+    public PartitionState restore(LiveRecordCounter durable, LiveRecordCounter transients, LaneMemory memory) {
         PartitionState state = new PartitionState(durable, transients, memory);
         StateReader reader = new StateReader(state);
         entries.forEach(entry -> reader.accept(entry.duplicate()));

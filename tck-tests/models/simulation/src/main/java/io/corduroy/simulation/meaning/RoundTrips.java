@@ -3,7 +3,7 @@ package io.corduroy.simulation.meaning;
 import io.corduroy.broker.lane.LaneMemory;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.StateSnapshot;
-import io.corduroy.broker.state.message.Liveness;
+import io.corduroy.broker.state.message.LiveRecordCounter;
 import io.corduroy.simulation.history.Totals;
 import io.corduroy.simulation.world.Chance;
 import io.corduroy.simulation.world.World;
@@ -22,7 +22,7 @@ public final class RoundTrips {
     /** The pause grows with the state, so that the checks take a constant share of a run. */
     private static final int VALUES_PER_STEP = 64;
 
-    private static final Liveness UNCOUNTED = new Liveness() {
+    private static final LiveRecordCounter UNCOUNTED = new LiveRecordCounter() {
         @Override
         public void addLive(long batchPosition) {}
 

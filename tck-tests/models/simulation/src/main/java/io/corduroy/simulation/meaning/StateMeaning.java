@@ -6,8 +6,8 @@ import io.corduroy.broker.schedule.DelayedMessage;
 import io.corduroy.broker.schedule.Schedule;
 import io.corduroy.broker.schedule.ScheduleCursor;
 import io.corduroy.broker.state.PartitionState;
-import io.corduroy.broker.state.client.Client;
-import io.corduroy.broker.state.client.Producer;
+import io.corduroy.broker.state.client.ClientState;
+import io.corduroy.broker.state.client.ProducerSequences;
 import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.broker.state.destination.Subscription;
 import io.corduroy.broker.state.message.LargeMessage;
@@ -67,18 +67,18 @@ public final class StateMeaning {
         kafka();
     }
 
-    private void client(Client client) {
+    private void client(ClientState client) {
         String name = "client " + client.number();
         rows.add(name, client.instance(), client.clientId(), client.resumable(), client.user());
         Arrays.stream(state.dispatchHistory().subscriptionsOf(client))
                 .filter(subscription -> subscription > 0)
                 .forEach(durable -> rows.add(name, "may hold messages of", durable));
-        rows.add(name, state.promises().wasLost(client.number() - 1));
+        rows.add(name, state.earlyRegistrations().wasLost(client.number() - 1));
         for (int session = 1; session <= SESSIONS; session++) {
             long decided = client.lastDecided(session);
             rows.add(name, session, decided, String.valueOf(client.outcome(session, decided)));
             rows.add(name, state.preparations().isDenied(new TransactionName(client.instance(), session, decided)));
-            Producer producer = client.producer(session);
+            ProducerSequences producer = client.producer(session);
             if (producer != null && producer.lastSequence() > 0) { // a new one may be only promised
                 long last = producer.lastSequence();
                 rows.add(name, producer.number(), last, producer.has(last - 1), producer.has(last / 2));
@@ -115,7 +115,7 @@ public final class StateMeaning {
                 delayedTotals.add(name, each.id(), each.delayed());
             }
         }
-        for (int number = 0; number < LaneRange.FIRST_VOLATILE; number++) {
+        for (int number = 0; number < LaneRange.FIRST_TRANSIENT; number++) {
             Lane lane = destination.laneIfPresent(number);
             if (lane != null && lane.nextSequence() > 0) {
                 new LaneMeaning(this, destination, number, lane).read();
@@ -210,7 +210,7 @@ public final class StateMeaning {
     private void body(LargeMessage body) {
         if (bodies.add(body)) {
             rows.add("the large bodies", body.producer(), body.sequence(), body.isOpen(), body.bodyBytes());
-            for (int chunk = 0; chunk < body.pieces(); chunk++) {
+            for (int chunk = 0; chunk < body.chunks(); chunk++) {
                 rows.add("the large bodies", body.positionOf(chunk), body.recordIndexOf(chunk));
                 holds(body.positionOf(chunk), null);
             }

@@ -1,6 +1,6 @@
 package io.corduroy.simulation.mirror;
 
-import io.corduroy.broker.state.offline.LogAtRest;
+import io.corduroy.broker.state.offline.OfflineLog;
 import io.corduroy.broker.state.offline.PromotedCut;
 import io.corduroy.broker.state.offline.StrandedMessages;
 import io.corduroy.log.sim.SimulatedDisk;
@@ -19,7 +19,7 @@ final class ExportCheck {
     static void run(
             Environment environment,
             WorkHistory history,
-            List<LogAtRest> source,
+            List<OfflineLog> source,
             SimulatedDisk promoted,
             Set<Work.Message> delivered)
             throws IOException {

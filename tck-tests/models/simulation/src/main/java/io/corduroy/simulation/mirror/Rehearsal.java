@@ -1,6 +1,6 @@
 package io.corduroy.simulation.mirror;
 
-import io.corduroy.broker.storage.Promotion;
+import io.corduroy.broker.storage.PromotionKind;
 import io.corduroy.client.engine.ConsumerSpec;
 import io.corduroy.client.engine.Failure;
 import io.corduroy.client.engine.Nothing;
@@ -91,7 +91,7 @@ final class Rehearsal {
             disk.crashAfter(chance.oneIn(3) ? chance.between(0, 80) : Long.MAX_VALUE);
             try {
                 MirrorStore.open(disk.storage(), partitions -> environment.logSettings(), () -> 1)
-                        .promote(Promotion.DISASTER, world.nowMs());
+                        .promote(PromotionKind.DISASTER, world.nowMs());
                 done = !chance.oneIn(8);
             } catch (SimulatedCrash e) {
                 environment.totals().count("crashes during a promotion");

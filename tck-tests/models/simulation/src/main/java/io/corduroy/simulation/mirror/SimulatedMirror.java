@@ -1,6 +1,6 @@
 package io.corduroy.simulation.mirror;
 
-import io.corduroy.broker.storage.Promotion;
+import io.corduroy.broker.storage.PromotionKind;
 import io.corduroy.log.sim.SimulatedCrash;
 import io.corduroy.log.sim.SimulatedDisk;
 import io.corduroy.log.storage.DiskFullException;
@@ -348,7 +348,7 @@ final class SimulatedMirror {
             if (mayCrash) {
                 disk.crashAfter(chance.between(0, 40));
             }
-            store().promote(isComplete ? Promotion.SWITCH : Promotion.DISASTER, world.nowMs());
+            store().promote(isComplete ? PromotionKind.SWITCH : PromotionKind.DISASTER, world.nowMs());
         }
 
         /** A failed fsync may stop a mirror. A full disk may keep it from starting or from being promoted. */

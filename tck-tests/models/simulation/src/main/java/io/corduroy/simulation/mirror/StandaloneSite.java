@@ -2,7 +2,7 @@ package io.corduroy.simulation.mirror;
 
 import io.corduroy.broker.BrokerConfig;
 import io.corduroy.broker.PartitionEngine;
-import io.corduroy.broker.state.offline.LogAtRest;
+import io.corduroy.broker.state.offline.OfflineLog;
 import io.corduroy.broker.storage.RestoredLog;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.log.OpenedLog;
@@ -69,15 +69,15 @@ public final class StandaloneSite implements Site {
     }
 
     /** The logs that a kill would leave now. */
-    List<LogAtRest> logsAfterKill() throws IOException {
+    List<OfflineLog> logsAfterKill() throws IOException {
         Storage files = disk.copy(0).storage();
         BrokerConfig broker = environment.settings().broker();
-        List<LogAtRest> logs = new ArrayList<>();
+        List<OfflineLog> logs = new ArrayList<>();
         for (int partition = 1; partition <= counts.created(); partition++) {
             OpenedLog opened = PartitionLog.open(
                     files.directory("partition-" + partition),
                     environment.settings().log());
-            logs.add(new LogAtRest(
+            logs.add(new OfflineLog(
                     RestoredLog.read(
                             partition, opened, broker.laneMemoryBytes(), broker.entriesPerChunk(), broker.tuning()),
                     opened.log(),
@@ -155,7 +155,7 @@ public final class StandaloneSite implements Site {
         }
 
         void start() {
-            neighbours.mirrorBudget().allow(environment.keepBytes());
+            router.mirrorBudget().allow(environment.keepBytes());
             startUpTo(counts.created(), disk.storage(), () -> {
                 listen(environment.network(), address);
                 activate();
@@ -198,7 +198,7 @@ public final class StandaloneSite implements Site {
                 changing = false;
                 return;
             }
-            new PartitionActivation(runners.get(0), neighbours, count -> prepared = count).start();
+            new PartitionActivation(runners.get(0), router, count -> prepared = count).start();
             await(() -> prepared >= counts.created(), () -> {
                 store(counts.withActive(counts.created()));
                 announcePartitions();
@@ -208,7 +208,7 @@ public final class StandaloneSite implements Site {
 
         private void store(PartitionCounts newer) {
             counts = newer;
-            neighbours.grow(newer);
+            router.grow(newer);
         }
 
         boolean isAtRest() {

@@ -169,7 +169,7 @@ final class Worker {
         MessageFields fields = new MessageFields()
                 .property("number", (long) history.sending(work, queue, connection.name).number)
                 .body(BodyType.BYTES, ByteBuffer.allocate(chance.between(0, LONGEST_FILLER_BYTES)));
-        publisher.sendToShare(queue, 0, "", work.kind != Work.Kind.PLAIN, fields, ended);
+        publisher.sendToQueuePartition(queue, 0, "", work.kind != Work.Kind.PLAIN, fields, ended);
     }
 
     // Plain work

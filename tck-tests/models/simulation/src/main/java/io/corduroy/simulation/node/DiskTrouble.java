@@ -101,7 +101,7 @@ public final class DiskTrouble {
             }
         }
         watchSparseSegments(operation, path);
-        boolean fsyncs = operation == DiskFault.Operation.FORCE || operation == DiskFault.Operation.FORCE_DIRECTORY;
+        boolean fsyncs = operation == DiskFault.Operation.FSYNC || operation == DiskFault.Operation.FSYNC_DIRECTORY;
         if (fsyncs && fsyncsToFail > 0) {
             fsyncsToFail--;
             hasFailed = true;

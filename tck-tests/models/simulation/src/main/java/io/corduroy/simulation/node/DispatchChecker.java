@@ -6,8 +6,8 @@ import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.SubscriptionSpec.Kind;
 import io.corduroy.protocol.TransactionNumber;
-import io.corduroy.protocol.frame.ClientFrame.OpenConsumer;
 import io.corduroy.protocol.frame.ClientFrame;
+import io.corduroy.protocol.frame.ClientFrame.OpenConsumer;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.simulation.application.NodeView;
 import io.corduroy.simulation.history.Ledger;
@@ -34,8 +34,8 @@ public final class DispatchChecker {
 
     /** A message for one subscription. */
     private record SubscriptionMessage(String subscription, int lane, long sequence) {
-        boolean isVolatile() {
-            return lane >= LaneRange.FIRST_VOLATILE;
+        boolean isTransient() {
+            return lane >= LaneRange.FIRST_TRANSIENT;
         }
     }
 
@@ -109,7 +109,7 @@ public final class DispatchChecker {
         private void onProcessStarted() {
             for (Map<TransactionKey, List<SubscriptionMessage>> each : List.of(inTransaction, inDoubt)) {
                 each.replaceAll((unit, messages) -> new ArrayList<>(messages.stream()
-                        .filter(message -> !message.isVolatile())
+                        .filter(message -> !message.isTransient())
                         .toList()));
             }
         }
@@ -179,7 +179,7 @@ public final class DispatchChecker {
             asked(owed(client, receipt.consumerId(), List.of(message)));
         } else if (command instanceof ClientFrame.Release release && !release.isTooLarge()) {
             free(client, release.consumerId(), release.ranges());
-        } else if (command instanceof ClientFrame.FetchPiece fetch) { // a failed fetch ends the delivery
+        } else if (command instanceof ClientFrame.FetchChunk fetch) { // a failed fetch ends the delivery
             LaneRange message = new LaneRange(fetch.lane(), fetch.sequence(), fetch.sequence());
             whenFailed.put(
                     new RequestKey(client, fetch.requestId()),
@@ -195,7 +195,7 @@ public final class DispatchChecker {
             TransactionKey unit = new TransactionKey(client, commit.sessionId(), commit.transaction());
             onDecided(unit);
             whenDone.put(new RequestKey(client, commit.requestId()), () -> onCommitted(unit));
-        } else if (command instanceof ClientFrame.Prepare prepare && prepare.decider() != prepare.partition()) {
+        } else if (command instanceof ClientFrame.Prepare prepare && prepare.coordinator() != prepare.partition()) {
             onPrepare(client, prepare);
         } else if (command instanceof ClientFrame.Rollback rollback) {
             TransactionKey unit = new TransactionKey(client, rollback.sessionId(), rollback.transaction());
@@ -283,7 +283,7 @@ public final class DispatchChecker {
             TransactionKey unit = new TransactionKey(client, acknowledge.sessionId(), acknowledge.transaction());
             List<SubscriptionMessage> inUnit = acknowledged.inTransaction.computeIfAbsent(unit, u -> new ArrayList<>());
             messages.stream()
-                    .filter(message -> !message.isVolatile() || inFlight.containsKey(message)) // else lost in a crash
+                    .filter(message -> !message.isTransient() || inFlight.containsKey(message)) // else lost in a crash
                     .forEach(inUnit::add);
         }
     }

@@ -10,11 +10,11 @@ import io.corduroy.protocol.DestinationSettings;
 import io.corduroy.protocol.InvalidArgumentException;
 import io.corduroy.protocol.MetadataImage;
 import io.corduroy.protocol.codec.ProtocolCodec;
-import io.corduroy.server.link.FrontDoor;
+import io.corduroy.server.link.ClientAcceptor;
 import io.corduroy.server.link.GrowingPartitions;
 import io.corduroy.server.link.LinkContext;
 import io.corduroy.server.login.Authenticator;
-import io.corduroy.server.partition.PartitionDoor;
+import io.corduroy.server.partition.PartitionAcceptor;
 import io.corduroy.simulation.world.Thresholds;
 import io.corduroy.simulation.world.Tunings;
 import java.io.IOException;
@@ -102,12 +102,12 @@ public record NodeSettings(
     }
 
     /** The server's acceptor, which takes every login. {@link LinkContext} explains the parameters. */
-    public FrontDoor acceptor(
+    public ClientAcceptor acceptor(
             int node,
             Supplier<MetadataImage> image,
             Supplier<Optional<String>> elsewhere,
-            LinkContext.ClusterDoor cluster,
-            List<? extends PartitionDoor> doors) {
+            LinkContext.ClusterAcceptor cluster,
+            List<? extends PartitionAcceptor> doors) {
         LinkContext context = new LinkContext(
                 node,
                 ProtocolCodec.ofServer(MAX_FRAME_BYTES),
@@ -122,6 +122,6 @@ public record NodeSettings(
                 CHUNK_BYTES,
                 0,
                 false);
-        return new FrontDoor(context, MOST_LINKS);
+        return new ClientAcceptor(context, MOST_LINKS);
     }
 }

@@ -2,8 +2,8 @@ package io.corduroy.simulation.node;
 
 import io.corduroy.broker.PartitionEngine;
 import io.corduroy.broker.state.PartitionState;
-import io.corduroy.broker.state.client.Client;
-import io.corduroy.broker.state.client.Producer;
+import io.corduroy.broker.state.client.ClientState;
+import io.corduroy.broker.state.client.ProducerSequences;
 import io.corduroy.log.Admission;
 import io.corduroy.log.PartitionLog;
 import io.corduroy.protocol.ClientInstanceId;
@@ -65,7 +65,7 @@ public final class PartitionFinalCheck {
         state.destinations().forEach(destination -> {
             if (destination.name().kind().isTemporary()) {
                 totals.count("temporary queues in the end");
-                Client owner = state.clients().get(destination.owner());
+                ClientState owner = state.clients().get(destination.owner());
                 if (owner == null || !isHere.test(owner.instance())) {
                     world.violated(destination.name() + " is there, and its owner is not");
                 }
@@ -80,12 +80,12 @@ public final class PartitionFinalCheck {
         state.retention().destinations().forEach(destination -> waiting[0] += destination.retainedCount());
         for (boolean transientLog : new boolean[] {false, true}) {
             state.largeMessages(transientLog).forEach(body -> {
-                Producer producer = state.producer(body.producer());
+                ProducerSequences producer = state.producer(body.producer());
                 boolean mayGoOn = body.isOpen()
                         && producer != null
                         && isHere.test(producer.client().instance());
                 if (!mayGoOn && (body.isOpen() || waiting[0] == 0)) {
-                    world.violated("partition " + number + " keeps " + body.pieces()
+                    world.violated("partition " + number + " keeps " + body.chunks()
                             + " pieces of a body that nobody needs: send " + body.sequence() + " of producer "
                             + body.producer());
                 }

@@ -17,7 +17,7 @@ import java.util.List;
 
 /** Reads what a destination has retained from the log, as a replay would. */
 final class RetainedMessages {
-    private static final int FIRST_TRANSIENT = LaneRange.FIRST_VOLATILE;
+    private static final int FIRST_TRANSIENT = LaneRange.FIRST_TRANSIENT;
 
     private final PartitionLog log;
     private final MessageRecord message = new MessageRecord();

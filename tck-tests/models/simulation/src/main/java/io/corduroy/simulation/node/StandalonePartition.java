@@ -98,7 +98,7 @@ final class StandalonePartition extends WatchedPartition {
             super.submitFlush(name, task);
             return;
         }
-        FlushTask.Result claimed = new FlushTask.Result(task.endPosition(), task.forces());
+        FlushTask.Result claimed = new FlushTask.Result(task.endPosition(), task.fsyncs());
         loop().execute(() -> runner.let(running -> running.onFlushed(name, claimed, world.nowMs())));
         server.after(
                 LATE_FLUSH_US,

@@ -5,17 +5,17 @@ import io.corduroy.log.OpenedLog;
 import io.corduroy.log.PartitionLog;
 import io.corduroy.log.storage.Storage;
 import io.corduroy.metadata.PartitionCounts;
-import io.corduroy.protocol.MetadataImage.PartitionInfo;
 import io.corduroy.protocol.MetadataImage;
+import io.corduroy.protocol.MetadataImage.PartitionInfo;
 import io.corduroy.server.admin.InternalClients;
-import io.corduroy.server.link.FrontDoor;
+import io.corduroy.server.link.ClientAcceptor;
 import io.corduroy.server.link.LinkContext;
 import io.corduroy.server.partition.DiskThreads;
 import io.corduroy.server.partition.MirrorGateway;
-import io.corduroy.server.partition.Neighbours;
-import io.corduroy.server.partition.PartitionDoor;
-import io.corduroy.server.partition.PartitionRunner.PartitionIdentity;
+import io.corduroy.server.partition.PartitionAcceptor;
+import io.corduroy.server.partition.PartitionRouter;
 import io.corduroy.server.partition.PartitionRunner;
+import io.corduroy.server.partition.PartitionRunner.PartitionIdentity;
 import io.corduroy.simulation.network.SimulatedNetwork;
 import io.corduroy.simulation.process.SimulatedProcess;
 import io.corduroy.simulation.world.Chance;
@@ -39,26 +39,26 @@ public abstract class StandaloneProcess extends SimulatedProcess {
 
     private static final long POLL_US = 10_000;
 
-    protected final Neighbours neighbours;
+    protected final PartitionRouter router;
     protected final List<PartitionRunner> runners = new ArrayList<>();
     private final NodeSettings settings;
     private final Chance chance;
     private final DiskThreads disks;
-    private final List<PartitionDoor> doors = new ArrayList<>();
+    private final List<PartitionAcceptor> doors = new ArrayList<>();
     private final List<CompletableFuture<PartitionIdentity>> starts = new ArrayList<>();
     private MetadataImage image = new MetadataImage(0, List.of());
-    private @Nullable FrontDoor acceptor;
+    private @Nullable ClientAcceptor acceptor;
 
     /** A partition's engine, and the handler that links call. */
-    public record Partition(PartitionEngine engine, PartitionDoor door) {}
+    public record Partition(PartitionEngine engine, PartitionAcceptor door) {}
 
     protected StandaloneProcess(World world, NodeSettings settings, Chance chance, PartitionCounts counts) {
         super(world);
         this.settings = settings;
         this.chance = chance;
         disks = startThreads(chance.between(1, 3));
-        neighbours = new Neighbours(counts.hashModulus(), Optional.empty());
-        neighbours.grow(counts);
+        router = new PartitionRouter(counts.hashModulus(), Optional.empty());
+        router.grow(counts);
     }
 
     /** Creates the engine of a partition whose logs are open. */
@@ -77,7 +77,7 @@ public abstract class StandaloneProcess extends SimulatedProcess {
         while (runners.size() < total) {
             int number = runners.size() + 1;
             PartitionRunner runner =
-                    new PartitionRunner(number, new PartitionLoop(number), disks, neighbours, world::nowMs);
+                    new PartitionRunner(number, new PartitionLoop(number), disks, router, world::nowMs);
             runners.add(runner);
             runner.setServing(isListening());
             try {
@@ -102,10 +102,11 @@ public abstract class StandaloneProcess extends SimulatedProcess {
     /** Begins to accept clients. */
     protected final void listen(SimulatedNetwork network, String address) {
         image = currentImage();
-        FrontDoor opened = settings.acceptor(1, () -> image, Optional::empty, LinkContext.ClusterDoor.NONE, doors);
+        ClientAcceptor opened =
+                settings.acceptor(1, () -> image, Optional::empty, LinkContext.ClusterAcceptor.NONE, doors);
         acceptor = opened;
-        opened.serveMirrors(new MirrorGateway(neighbours, this::newId));
-        useInternalClients(new InternalClients(1, loopFor(0), opened, this::newId), neighbours);
+        opened.serveMirrors(new MirrorGateway(router, this::newId));
+        useInternalClients(new InternalClients(1, loopFor(0), opened, this::newId), router);
         network.listen(address, side -> accept(side, opened));
         runners.forEach(runner -> runner.setServing(true));
     }
@@ -114,7 +115,7 @@ public abstract class StandaloneProcess extends SimulatedProcess {
         return acceptor != null;
     }
 
-    protected final FrontDoor acceptor() {
+    protected final ClientAcceptor acceptor() {
         return Objects.requireNonNull(acceptor, "the server is still starting");
     }
 
@@ -125,7 +126,7 @@ public abstract class StandaloneProcess extends SimulatedProcess {
     }
 
     private MetadataImage currentImage() {
-        PartitionCounts counts = neighbours.counts();
+        PartitionCounts counts = router.counts();
         List<PartitionInfo> active = new ArrayList<>();
         for (int number = 1; number <= counts.active(); number++) {
             PartitionIdentity ready = starts.get(number - 1).join();

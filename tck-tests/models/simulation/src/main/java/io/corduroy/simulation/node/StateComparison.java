@@ -4,7 +4,7 @@ import io.corduroy.broker.LogName;
 import io.corduroy.broker.PartitionEngine;
 import io.corduroy.broker.PartitionMessage;
 import io.corduroy.broker.PartitionShell;
-import io.corduroy.broker.state.Footprint;
+import io.corduroy.broker.state.HeapFootprint;
 import io.corduroy.log.CheckpointTask;
 import io.corduroy.log.FlushTask;
 import io.corduroy.log.MaintenanceTask;
@@ -45,7 +45,7 @@ public final class StateComparison {
         if (!partition.engine.isSettled() || partition.failure().isPresent() || disk.isCrashed()) {
             return;
         }
-        Footprint footprint = new Footprint(partition.engine.state());
+        HeapFootprint footprint = new HeapFootprint(partition.engine.state());
         if (footprint.delayed().bytes() > 0 && footprint.pageableDelayedBytes() == 0) {
             totals.count("states compared with a paged schedule");
         }

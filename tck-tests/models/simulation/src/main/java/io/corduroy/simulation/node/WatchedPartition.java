@@ -16,7 +16,7 @@ import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.message.KafkaBatchDecoder;
 import io.corduroy.server.partition.ClientLogin;
 import io.corduroy.server.partition.ClientPort;
-import io.corduroy.server.partition.PartitionDoor;
+import io.corduroy.server.partition.PartitionAcceptor;
 import io.corduroy.server.partition.PartitionRunner;
 import io.corduroy.simulation.history.Totals;
 import io.corduroy.simulation.script.Stage;
@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * Stands between the server's runner of a partition and its two callers, the links and the engine. It shows the client traffic to
  * a {@link DispatchChecker}, and lets a {@link Mutant} change it.
  */
-public abstract class WatchedPartition implements PartitionDoor, PartitionShell {
+public abstract class WatchedPartition implements PartitionAcceptor, PartitionShell {
 
     private static final int[] SLICE_SIZES = {2_048, 3, 2_048, 8, 20};
 
@@ -220,7 +220,7 @@ public abstract class WatchedPartition implements PartitionDoor, PartitionShell 
 
     @Override
     public void submitFlush(LogName log, FlushTask task) {
-        if (task.forces()) {
+        if (task.fsyncs()) {
             totals.count("fsyncs of logs");
         }
         runner.submitFlush(log, task);

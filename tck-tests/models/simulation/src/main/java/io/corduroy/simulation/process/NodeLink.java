@@ -3,11 +3,11 @@ package io.corduroy.simulation.process;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.frame.Frame;
 import io.corduroy.protocol.frame.ServerFrame;
-import io.corduroy.server.link.FrontDoor;
+import io.corduroy.server.link.ClientAcceptor;
 import io.corduroy.simulation.network.LinkEnd;
 import io.corduroy.simulation.network.SimulatedLink;
-import io.corduroy.transport.CloseReason.Kind;
 import io.corduroy.transport.CloseReason;
+import io.corduroy.transport.CloseReason.Kind;
 import io.corduroy.transport.Link;
 import io.corduroy.transport.LinkHandler;
 import io.corduroy.transport.loop.Loop;
@@ -23,7 +23,7 @@ final class NodeLink implements Link<Frame>, LinkEnd {
     private boolean paused;
     private boolean frozen;
 
-    NodeLink(SimulatedProcess process, SimulatedLoop loop, SimulatedLink.Side side, FrontDoor acceptor) {
+    NodeLink(SimulatedProcess process, SimulatedLoop loop, SimulatedLink.Side side, ClientAcceptor acceptor) {
         this.process = process;
         this.loop = loop;
         this.side = side;

@@ -3,10 +3,10 @@ package io.corduroy.simulation.process;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.server.admin.InternalClients;
-import io.corduroy.server.link.FrontDoor;
+import io.corduroy.server.link.ClientAcceptor;
 import io.corduroy.server.partition.DiskTasks;
 import io.corduroy.server.partition.DiskThreads;
-import io.corduroy.server.partition.Neighbours;
+import io.corduroy.server.partition.PartitionRouter;
 import io.corduroy.server.partition.StripedDiskTasks;
 import io.corduroy.simulation.network.LinkEnd;
 import io.corduroy.simulation.network.SimulatedLink;
@@ -59,7 +59,7 @@ public abstract class SimulatedProcess implements AdminDesk {
     // Links
 
     /** Passes a client's link to the server. */
-    protected final LinkEnd accept(SimulatedLink.Side side, FrontDoor acceptor) {
+    protected final LinkEnd accept(SimulatedLink.Side side, ClientAcceptor acceptor) {
         NodeLink link = new NodeLink(this, loopFor(++accepted), side, acceptor);
         links.add(link);
         if (asleep) {
@@ -81,9 +81,9 @@ public abstract class SimulatedProcess implements AdminDesk {
     // Internal clients
 
     /** From now on these clients serve the partitions and carry out commands, which fail until then. */
-    protected final void useInternalClients(InternalClients clients, Neighbours neighbours) {
+    protected final void useInternalClients(InternalClients clients, PartitionRouter router) {
         internal = clients;
-        neighbours.forwardWith(clients);
+        router.forwardWith(clients);
     }
 
     @Override

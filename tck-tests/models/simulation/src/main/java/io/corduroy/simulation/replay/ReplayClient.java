@@ -88,11 +88,11 @@ final class ReplayClient {
         List<ReplayModel.Sent> sent = new ArrayList<>();
         List<ReplayModel.Sent> ended = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-            int share = chance.between(0, route.spread().size() - 1);
+            int queuePartition = chance.between(0, route.partitionSet().size() - 1);
             int priority = chance.between(4, 3 + priorities);
-            ReplayModel.Sent message = model.sending(share, priority);
+            ReplayModel.Sent message = model.sending(queuePartition, priority);
             sent.add(message);
-            send(route.targetOf(name, share), message, priority, transacted, outcome -> {
+            send(route.targetOf(name, queuePartition), message, priority, transacted, outcome -> {
                 if (!transacted) {
                     message.outcome = outcome;
                     if (ended.add(message) && ended.size() == count) {

@@ -47,8 +47,8 @@ final class ReplayModel {
         this.world = world;
     }
 
-    Sent sending(int share, int priority) {
-        Sent message = new Sent(FIRST_NUMBER + messages.size(), world.nowMs(), share + "/" + priority);
+    Sent sending(int queuePartition, int priority) {
+        Sent message = new Sent(FIRST_NUMBER + messages.size(), world.nowMs(), queuePartition + "/" + priority);
         messages.put(message.number, message);
         return message;
     }

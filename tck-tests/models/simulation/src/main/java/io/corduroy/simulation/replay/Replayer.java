@@ -31,7 +31,7 @@ public final class Replayer implements Workload {
     private final DestinationName source;
     private final boolean stream;
     private final int priorities;
-    private int shares = 1;
+    private int queuePartitions = 1;
     private int rounds;
     private int forks;
     private boolean calm;
@@ -71,7 +71,8 @@ public final class Replayer implements Workload {
                 client.then(
                         open -> {
                             connection.engine.start();
-                            shares = source.kind().isQueue() ? chance.between(1, connection.engine.hashModulus()) : 1;
+                            queuePartitions =
+                                    source.kind().isQueue() ? chance.between(1, connection.engine.hashModulus()) : 1;
                             create();
                         },
                         failure -> {
@@ -101,7 +102,7 @@ public final class Replayer implements Workload {
                 "name",
                 source.name(),
                 "partitions",
-                "" + shares,
+                "" + queuePartitions,
                 "retention-time",
                 "10h",
                 "retention-size",
@@ -160,7 +161,7 @@ public final class Replayer implements Workload {
         }
         ReplayModel.Sent first = chance.pick(expected);
         String point = "earliest";
-        if (shares * priorities == 1 && chance.oneIn(2)) {
+        if (queuePartitions * priorities == 1 && chance.oneIn(2)) {
             point = first.id;
             expected.removeIf(each -> each.number < first.number);
         } else if (world.clockErrorMs() == 0 && chance.oneIn(2)) {
@@ -194,7 +195,7 @@ public final class Replayer implements Workload {
                 arguments,
                 rows -> {
                     long affected = affectedOf(rows);
-                    boolean doneBefore = repeated && (shares > 1 || affected == 0);
+                    boolean doneBefore = repeated && (queuePartitions > 1 || affected == 0);
                     ledger.totals()
                             .count(
                                     doneBefore && affected < expected.size()

@@ -118,14 +118,20 @@ public final class Publisher {
     }
 
     /** Sends a persistent message with a key to one partition of a resolved stream. */
-    public void sendToShare(
+    public void sendToQueuePartition(
             DestinationName stream,
-            int share,
+            int queuePartition,
             String key,
             boolean transacted,
             MessageFields fields,
             Consumer<Optional<Failure>> ended) {
-        send(Objects.requireNonNull(routes.get(stream)).targetOf(stream, share), key, true, transacted, fields, ended);
+        send(
+                Objects.requireNonNull(routes.get(stream)).targetOf(stream, queuePartition),
+                key,
+                true,
+                transacted,
+                fields,
+                ended);
     }
 
     private void send(

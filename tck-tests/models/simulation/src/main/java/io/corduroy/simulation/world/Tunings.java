@@ -52,7 +52,7 @@ public final class Tunings {
                 Math.min(windowBytes, run.draw("maxAppendBytes", 1, given.maxAppendBytes())),
                 given.keepBytes(),
                 given.copyBytesPerSecond(),
-                given.vouchesForWritten(),
+                given.acknowledgesWritten(),
                 new ReplicaTuning(
                         // A copy with a round trip for every few bytes would outlast the run.
                         run.draw("copyChunkBytes", 1 << 10, standard.copyChunkBytes()),

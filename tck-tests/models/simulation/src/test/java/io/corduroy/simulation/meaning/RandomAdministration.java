@@ -3,7 +3,7 @@ package io.corduroy.simulation.meaning;
 import io.corduroy.broker.access.AccessPolicy;
 import io.corduroy.broker.record.CompactionMark;
 import io.corduroy.broker.record.Feature;
-import io.corduroy.broker.state.client.Client;
+import io.corduroy.broker.state.client.ClientState;
 import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.broker.state.destination.Subscription;
 import io.corduroy.protocol.DestinationName;
@@ -25,7 +25,7 @@ final class RandomAdministration {
 
     /** About a third of the kinds at once. */
     void change(Destination destination) {
-        Client client = out.any(out.state.clients(), any -> true).orElseThrow();
+        ClientState client = out.any(out.state.clients(), any -> true).orElseThrow();
         for (int kind = 0; kind < KINDS; kind++) {
             if (chance.oneIn(3)) {
                 change(kind, destination, client);
@@ -33,7 +33,7 @@ final class RandomAdministration {
         }
     }
 
-    private void change(int kind, Destination destination, Client client) {
+    private void change(int kind, Destination destination, ClientState client) {
         long number = chance.between(1L, 1L << chance.between(1, 40));
         switch (kind) {
             case 0 -> out.add(out.writer.mirrorPosition(chance.between(1, 12), number));

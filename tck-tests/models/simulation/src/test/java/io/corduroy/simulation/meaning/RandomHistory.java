@@ -172,15 +172,15 @@ final class RandomHistory {
             return;
         }
         SubscriptionSpec spec = new SubscriptionSpec(SubscriptionSpec.Kind.UNSHARED, "", "", false);
-        twins.onBoth(state -> state.volatileChanges()
+        twins.onBoth(state -> state.transientChanges()
                 .subscribe(
                         Objects.requireNonNull(state.destination(topic.id())), spec, "", new ClientInstanceId(0, 0)));
     }
 
     private void endNonDurable() {
         twins.onBoth(state -> {
-            state.subscriptions().select(each -> !each.isDurable()).forEach(state.volatileChanges()::unsubscribe);
-            while (state.volatileChanges().releaseEnded()) {
+            state.subscriptions().select(each -> !each.isDurable()).forEach(state.transientChanges()::unsubscribe);
+            while (state.transientChanges().releaseEnded()) {
                 state.laneMemory().trim();
             }
         });

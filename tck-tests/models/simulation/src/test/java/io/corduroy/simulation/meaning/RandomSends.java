@@ -1,8 +1,8 @@
 package io.corduroy.simulation.meaning;
 
 import io.corduroy.broker.record.Feature;
-import io.corduroy.broker.state.client.Client;
-import io.corduroy.broker.state.client.Producer;
+import io.corduroy.broker.state.client.ClientState;
+import io.corduroy.broker.state.client.ProducerSequences;
 import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.broker.state.transaction.Transaction;
 import io.corduroy.protocol.BranchId;
@@ -49,8 +49,8 @@ final class RandomSends {
 
     /** The messages of one call are alike, or differ in each feature that the call has. */
     void send(Destination destination) {
-        Client client = out.any(out.state.clients(), any -> true).orElseThrow();
-        Producer producer = Objects.requireNonNull(client.producer(1));
+        ClientState client = out.any(out.state.clients(), any -> true).orElseThrow();
+        ProducerSequences producer = Objects.requireNonNull(client.producer(1));
         long transaction = chance.oneIn(3) ? transactionOf(client) : 0;
         int oneIn = chance.pick(List.of(1, 2, 8));
         boolean expires = chance.oneIn(3);
@@ -93,14 +93,14 @@ final class RandomSends {
         }
     }
 
-    private void addChunks(Producer producer, long sequence, int count) {
+    private void addChunks(ProducerSequences producer, long sequence, int count) {
         for (int chunk = 0; chunk < count; chunk++) {
-            out.add(out.writer.pieceHead(producer.number(), sequence, chunk), CHUNK);
+            out.add(out.writer.chunkHead(producer.number(), sequence, chunk), CHUNK);
         }
     }
 
     /** A transaction of the client that is not prepared, which may have to begin. */
-    long transactionOf(Client client) {
+    long transactionOf(ClientState client) {
         return out.any(out.state.transactions(), each -> each.client() == client && each.prepared() == null)
                 .map(Transaction::id)
                 .orElseGet(() -> {

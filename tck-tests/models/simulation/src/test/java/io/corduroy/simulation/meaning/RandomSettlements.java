@@ -11,7 +11,7 @@ import io.corduroy.broker.record.ReplayKind;
 import io.corduroy.broker.record.ReplayRecords;
 import io.corduroy.broker.schedule.DelayedMessage;
 import io.corduroy.broker.schedule.ScheduleCursor;
-import io.corduroy.broker.state.Holders;
+import io.corduroy.broker.state.RecordHolders;
 import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.broker.state.destination.Subscription;
 import io.corduroy.protocol.LaneRange;
@@ -37,7 +37,7 @@ final class RandomSettlements {
     }
 
     private Optional<Integer> anyLane(Destination destination) {
-        return out.any(IntStream.range(0, LaneRange.FIRST_VOLATILE)
+        return out.any(IntStream.range(0, LaneRange.FIRST_TRANSIENT)
                 .filter(number -> destination.laneIfPresent(number) != null)
                 .boxed()
                 .toList());
@@ -100,7 +100,7 @@ final class RandomSettlements {
                         out.allows(Feature.RELEASING_SESSIONS) ? chance.between(-1L, 2L) : 0));
             case 4 -> {
                 out.add(out.writer.dispatchMark(id, lane, chance.between(0, 300)));
-                out.add(out.writer.rested(id, nowMs + chance.between(0, 3_000), ranges));
+                out.add(out.writer.redeliveryDue(id, nowMs + chance.between(0, 3_000), ranges));
             }
             case 5 -> out.add(out.writer.removed(MoveReason.EXPIRED, id, ranges));
             case 7 -> {
@@ -142,7 +142,7 @@ final class RandomSettlements {
         if (chosen.isEmpty() || lane.isEmpty() || !destination.settings().retains()) {
             return;
         }
-        long[] from = new long[LaneRange.FIRST_VOLATILE];
+        long[] from = new long[LaneRange.FIRST_TRANSIENT];
         Arrays.fill(from, -1);
         from[lane.get()] = chance.between(0, laneOf(destination, lane.get()).nextSequence() / 2);
         Optional<Destination> fork = out.any(
@@ -181,15 +181,15 @@ final class RandomSettlements {
     /** Gives some records of each kind of holder a new address. The state reads only the heads of the copies. */
     void relocate(Destination destination) {
         int oneIn = chance.pick(List.of(1, 3, 20));
-        Holders.Visitor copy = (holder, owner, part, item, position, index) -> {
+        RecordHolders.Visitor copy = (holder, owner, part, item, position, index) -> {
             if (chance.oneIn(oneIn)) {
                 out.add(out.writer.relocatedHead(holder, owner, part, item, 0));
             }
         };
-        Holders holders = out.state.holders();
+        RecordHolders holders = out.state.holders();
         switch (chance.between(0, 4)) {
             case 0 -> holders.visitPendingSends(false, 0, Long.MAX_VALUE, copy);
-            case 1 -> holders.visitPieces(false, 0, Long.MAX_VALUE, copy);
+            case 1 -> holders.visitChunks(false, 0, Long.MAX_VALUE, copy);
             case 2 -> relocateDelayed(copy);
             default ->
                 anyLane(destination).ifPresent(number -> {
@@ -201,7 +201,7 @@ final class RandomSettlements {
         }
     }
 
-    private void relocateDelayed(Holders.Visitor copy) {
+    private void relocateDelayed(RecordHolders.Visitor copy) {
         ScheduleCursor cursor = out.state.delayed().durableInOrder();
         for (DelayedMessage next = cursor.peek(); next != null; next = cursor.peek()) {
             copy.visit(RelocatedRecord.SCHEDULED, next.destination(), next.lane(), next.address(), 0, 0);

@@ -6,7 +6,7 @@ import io.corduroy.broker.lane.LaneMemory;
 import io.corduroy.broker.record.Varints;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.StateSnapshot;
-import io.corduroy.broker.state.message.Liveness;
+import io.corduroy.broker.state.message.LiveRecordCounter;
 import io.corduroy.broker.tuning.Tuning;
 import io.corduroy.log.BadBatch;
 import io.corduroy.log.RecordBatch;
@@ -45,7 +45,7 @@ final class Twins {
     int checkpoints;
 
     /** Live records by the position of their batch. */
-    private static final class LiveCounts implements Liveness {
+    private static final class LiveCounts implements LiveRecordCounter {
         final Map<Long, Long> counts = new TreeMap<>();
 
         @Override

@@ -35,11 +35,11 @@ final class JobQueue {
     private static final long TOLERATED_US = 3 * SECOND_US;
 
     final World world;
-    final int shares;
+    final int queuePartitions;
     final List<Job> jobs = new ArrayList<>();
 
     /** The share of each job, in the order in which they were begun. */
-    final List<Integer> begunShares = new ArrayList<>();
+    final List<Integer> begunQueuePartitions = new ArrayList<>();
 
     private final Stage stage;
     private final List<Worker> workers = new ArrayList<>();
@@ -48,25 +48,25 @@ final class JobQueue {
     /** A message, and how long its work takes. */
     static final class Job {
         final int number;
-        final int share;
+        final int queuePartition;
         final long workUs;
         boolean stored;
         boolean begun;
 
-        Job(int number, int share, long workUs) {
+        Job(int number, int queuePartition, long workUs) {
             this.number = number;
-            this.share = share;
+            this.queuePartition = queuePartition;
             this.workUs = workUs;
         }
     }
 
-    JobQueue(World world, int shares, long roundTripUs) {
+    JobQueue(World world, int queuePartitions, long roundTripUs) {
         this.world = world;
-        this.shares = shares;
+        this.queuePartitions = queuePartitions;
         Totals totals = new Totals();
         SimulatedNetwork network = SimulatedNetwork.steady(world, roundTripUs / 2);
         NodeSettings settings = new NodeSettings(
-                        shares,
+                        queuePartitions,
                         BrokerConfig.builder().maxMessageBytes(31 << 10).build(),
                         LogConfig.durable()
                                 .withMaxBatchBytes(16 << 10, 32 << 10)
@@ -76,7 +76,7 @@ final class JobQueue {
                                 .withSegmentBytes(64 << 10, 64 << 10),
                         5,
                         200)
-                .withDestinations(NAME::equals, Map.of("partitions", String.valueOf(shares)));
+                .withDestinations(NAME::equals, Map.of("partitions", String.valueOf(queuePartitions)));
         Ledger ledger = new Ledger(world, totals);
         ledger.useSettings(settings.broker().newDestinations());
         SimulatedNode node = new SimulatedNode(world, network, settings, ledger, Mutant.NONE);
@@ -97,7 +97,7 @@ final class JobQueue {
         Publisher sender = Objects.requireNonNull(publisher);
         List<Job> sent = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-            Job job = new Job(jobs.size(), jobs.size() % shares, workUs);
+            Job job = new Job(jobs.size(), jobs.size() % queuePartitions, workUs);
             jobs.add(job);
             sent.add(job);
         }
@@ -105,7 +105,8 @@ final class JobQueue {
             for (Job job : sent) {
                 MessageFields fields =
                         new MessageFields().property(Worker.JOB, job.number).text("x".repeat(bytes));
-                sender.sendToShare(NAME, job.share, "", false, fields, failure -> job.stored = failure.isEmpty());
+                sender.sendToQueuePartition(
+                        NAME, job.queuePartition, "", false, fields, failure -> job.stored = failure.isEmpty());
             }
         });
         runUntil("the jobs are stored", () -> sent.stream().allMatch(job -> job.stored));

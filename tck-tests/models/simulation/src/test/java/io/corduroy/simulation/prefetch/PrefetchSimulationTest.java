@@ -63,7 +63,7 @@ class PrefetchSimulationTest {
         queue.add(new Plan(mode, 10, 1, 1_024, 1_000));
         queue.finish();
 
-        assertThat(queue.begunShares.subList(0, 6)).contains(0, 1, 2);
+        assertThat(queue.begunQueuePartitions.subList(0, 6)).contains(0, 1, 2);
     }
 
     @Test

@@ -54,7 +54,7 @@ final class Worker implements ScriptedConnection.Listener {
         this.queue = queue;
         this.connection = connection;
         this.plan = plan;
-        latestJob = new int[queue.shares];
+        latestJob = new int[queue.queuePartitions];
         Arrays.fill(latestJob, -1);
         excusedUs = queue.world.nowUs();
         connection.listen(this);
@@ -82,7 +82,7 @@ final class Worker implements ScriptedConnection.Listener {
     }
 
     boolean wouldSeeInOrder(JobQueue.Job job) {
-        return job.number > latestJob[job.share];
+        return job.number > latestJob[job.queuePartition];
     }
 
     @Override
@@ -117,10 +117,10 @@ final class Worker implements ScriptedConnection.Listener {
             queue.world.violated(this + " gets job " + job.number + " twice or out of order");
         }
         job.begun = true;
-        queue.begunShares.add(job.share);
+        queue.begunQueuePartitions.add(job.queuePartition);
         begun++;
         excusedUs = queue.world.nowUs();
-        latestJob[job.share] = job.number;
+        latestJob[job.queuePartition] = job.number;
         unreported++;
         if (plan.mode != Acknowledging.AUTOMATIC
                 && (unreported >= plan.prefetch / 4

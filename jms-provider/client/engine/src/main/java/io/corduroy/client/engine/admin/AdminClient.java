@@ -39,7 +39,7 @@ public final class AdminClient {
 
     /** The service reports an unknown outcome as {@link ErrorCode#NOT_LEADER}. */
     private static Failure ofService(Failure failure) {
-        return failure.code() == ErrorCode.NOT_LEADER ? Steps.unknown(failure.text()) : failure;
+        return failure.code() == ErrorCode.NOT_LEADER ? AdminSteps.unknown(failure.text()) : failure;
     }
 
     private static void whenConnected(
@@ -95,7 +95,7 @@ public final class AdminClient {
                             if (isUnserved && request.verb().isReadOnly()) {
                                 new AdminOperation(engine, completion).execute(request);
                             } else {
-                                completion.onFailed(ofService(Steps.interrupted(request, failure)));
+                                completion.onFailed(ofService(AdminSteps.interrupted(request, failure)));
                             }
                         }));
     }

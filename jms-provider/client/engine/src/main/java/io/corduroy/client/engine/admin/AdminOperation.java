@@ -10,7 +10,7 @@ import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.ErrorCode;
-import io.corduroy.protocol.ShareLayout;
+import io.corduroy.protocol.QueueLayout;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,14 +21,14 @@ import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 
-/** One administrative request, carried out as requests to the partitions and shares concerned. */
+/** One administrative request, carried out as requests to the partitions and queue partitions concerned. */
 public final class AdminOperation {
     private static final String NAME = AdminArgument.NAME.key();
 
     private final ClientEngine engine;
     private final Completion<List<Map<String, String>>> completion;
 
-    private final Steps steps;
+    private final AdminSteps steps;
     private Timer timer = (delayMs, task) -> task.run();
 
     /** Runs a task later, on the engine's thread. */
@@ -42,7 +42,7 @@ public final class AdminOperation {
     public AdminOperation(ClientEngine engine, Completion<List<Map<String, String>>> completion) {
         this.engine = engine;
         this.completion = completion;
-        this.steps = new Steps(engine, completion);
+        this.steps = new AdminSteps(engine, completion);
     }
 
     /** Lets the operation pause while it waits for clients. */
@@ -72,7 +72,7 @@ public final class AdminOperation {
             case EACH_LOG, SERVICE -> steps.askAll(verb, request.arguments(), completion::onDone);
             case MERGED_LIST ->
                 steps.askAll(verb, request.arguments(), rows -> steps.finish(ListRows.merge(request, rows)));
-            case EACH_SHARE -> askShares(request);
+            case EACH_QUEUE_PARTITION -> askQueuePartitions(request);
             case STEPS -> takeSteps(verb, request);
         }
     }
@@ -81,21 +81,23 @@ public final class AdminOperation {
         DestinationName name = request.destination();
         switch (verb) {
             case QUEUE_CREATE, TOPIC_CREATE -> new DestinationChanges(steps, request, timer).create(name);
-            case QUEUE_STAT, TOPIC_STAT -> steps.stat(name, found -> steps.finish(ShareRows.merge(found.rows())));
+            case QUEUE_STAT, TOPIC_STAT -> steps.stat(name, found -> steps.finish(PartitionedRows.merge(found.rows())));
             case QUEUE_ALTER, TOPIC_ALTER, QUEUE_PAUSE, QUEUE_RESUME -> exclusively(request, AtomicChanges::alter);
             case QUEUE_DELETE, TOPIC_DELETE -> exclusively(request, AtomicChanges::delete);
             case SUBSCRIPTION_CREATE -> exclusively(request, AtomicChanges::createSubscription);
             case SUBSCRIPTION_DELETE -> exclusively(request, AtomicChanges::deleteSubscription);
-            case SUBSCRIPTION_STAT -> steps.statHome(name, new SubscriptionShares(steps, request)::stat);
+            case SUBSCRIPTION_STAT -> steps.statHome(name, new PartitionedSubscription(steps, request)::stat);
             case TOPIC_BIND, TOPIC_UNBIND ->
                 RoutingSteps.changeBinding(steps, request, step -> new AdminOperation(engine, step).withTimer(timer));
             case TOPIC_LAYOUT -> readLayouts(request);
-            case MESSAGE_PURGE, MESSAGE_DELIVER -> steps.stat(name, queue -> remove(request, name, queue.shares()));
+            case MESSAGE_PURGE, MESSAGE_DELIVER ->
+                steps.stat(name, queue -> remove(request, name, queue.queuePartitions()));
             case MESSAGE_MOVE -> moveBetween(request, name.name(), request.required(AdminArgument.TO));
             case QUEUE_REWIND, SUBSCRIPTION_REWIND, QUEUE_FORK -> replay(request, name);
             case STREAM_TRIM -> steps.statHome(name, stream -> trim(request, stream));
             case MESSAGE_TRACE -> steps.askAll(verb, request.arguments(), rows -> steps.finish(TraceRows.merge(rows)));
-            case MESSAGE_RETRY -> new Retry(request, step -> new AdminOperation(engine, step), completion).start();
+            case MESSAGE_RETRY ->
+                new DeadLetterRetry(request, step -> new AdminOperation(engine, step), completion).start();
             case CONNECTION_CLOSE -> executeOnConnections(request, List.of());
             default -> throw new IllegalStateException(verb + " declares steps, but has none");
         }
@@ -130,11 +132,13 @@ public final class AdminOperation {
     private void exclusively(AdminRequest request, BiConsumer<AtomicChanges, DestinationName> change) {
         DestinationName name = request.destination();
         atomically(
-                name, Attempt.Lock.CHANGE, attempt -> change.accept(new AtomicChanges(attempt, request, timer), name));
+                name,
+                AtomicAttempt.Lock.CHANGE,
+                attempt -> change.accept(new AtomicChanges(attempt, request, timer), name));
     }
 
-    private void atomically(DestinationName name, Attempt.Lock lock, Consumer<Attempt> work) {
-        new Attempt.Order(steps, name, lock, work).start();
+    private void atomically(DestinationName name, AtomicAttempt.Lock lock, Consumer<AtomicAttempt> work) {
+        new AtomicAttempt.Order(steps, name, lock, work).start();
     }
 
     private void replay(AdminRequest request, DestinationName name) {
@@ -146,7 +150,7 @@ public final class AdminOperation {
         boolean forks = request.verb() == AdminVerb.QUEUE_FORK;
         atomically(
                 forks ? queue(request.required(AdminArgument.FORK_NAME)) : name,
-                Attempt.Lock.changeIf(forks),
+                AtomicAttempt.Lock.changeIf(forks),
                 attempt -> attempt.steps()
                         .statHome(
                                 name,
@@ -155,14 +159,17 @@ public final class AdminOperation {
                                         .start(source, attempt)));
     }
 
-    /** Deletes a durable subscription on all shares, if its first share is on the partition that asks. */
+    /**
+     * Deletes a durable subscription on all queue partitions, if its first queue partition is on the partition that
+     * asks.
+     */
     public void unsubscribe(AdminRequest deletion, int partition, String ticket) {
         new Unsubscription(steps, deletion, partition, ticket).start();
     }
 
-    /** Creates the missing shares of a destination. */
-    public void openShares(DestinationName name) {
-        steps.openShares(name, () -> steps.finish(List.of()));
+    /** Creates the missing queue partitions of a destination. */
+    public void openQueuePartitions(DestinationName name) {
+        steps.openQueuePartitions(name, () -> steps.finish(List.of()));
     }
 
     /** Sends a request to one partition. */
@@ -193,13 +200,14 @@ public final class AdminOperation {
         return new DestinationName(DestinationName.Kind.QUEUE, name);
     }
 
-    /** Collects the rows of all shares of the verb's queue or topic. */
-    void askShares(AdminRequest request) {
+    /** Collects the rows of all queue partitions of the verb's queue or topic. */
+    void askQueuePartitions(AdminRequest request) {
         steps.stat(request.destination(), found -> {
-            Runnable ask = () -> steps.askEach(found.shares(), request.verb(), request.arguments(), steps::finish);
+            Runnable ask =
+                    () -> steps.askEach(found.queuePartitions(), request.verb(), request.arguments(), steps::finish);
             if (found.layout().isExplicit()
                     && found.rows().size() <= found.others().size()) {
-                steps.openShares(found.name(), ask); // its creation was interrupted
+                steps.openQueuePartitions(found.name(), ask); // its creation was interrupted
             } else {
                 ask.run();
             }
@@ -207,37 +215,42 @@ public final class AdminOperation {
     }
 
     private void trim(AdminRequest request, DestinationInfo stream) {
-        List<Recipient> shares = stream.shares();
+        List<Recipient> queuePartitions = stream.queuePartitions();
         String only = request.text(AdminArgument.REWIND_PARTITION).orElse(null);
         if (only != null) {
             int number = only.matches("[0-9]{1,9}") ? Integer.parseInt(only) : Integer.MAX_VALUE;
-            if (number >= shares.size()) {
+            if (number >= queuePartitions.size()) {
                 steps.refuse(
                         ErrorCode.DESTINATION_UNKNOWN,
                         stream.name(),
-                        "has no partition " + only + "; stream-partition must be from 0 to " + (shares.size() - 1));
+                        "has no partition " + only + "; stream-partition must be from 0 to "
+                                + (queuePartitions.size() - 1));
                 return;
             }
-            shares = List.of(shares.get(number));
+            queuePartitions = List.of(queuePartitions.get(number));
         }
-        if (shares.size() > 1 && request.required(AdminArgument.BEFORE).matches("[0-9]+")) {
+        if (queuePartitions.size() > 1 && request.required(AdminArgument.BEFORE).matches("[0-9]+")) {
             steps.refuse(
                     ErrorCode.INVALID_ARGUMENT,
                     stream.name(),
-                    "has " + shares.size() + " partitions, each with its own offsets; give stream-partition or a time");
+                    "has " + queuePartitions.size()
+                            + " partitions, each with its own offsets; give stream-partition or a time");
             return;
         }
         (request.flag(AdminArgument.DRY_RUN) ? steps : steps.changing())
-                .askEach(shares, request.verb(), request.arguments(), steps::finish);
+                .askEach(queuePartitions, request.verb(), request.arguments(), steps::finish);
     }
 
-    /** Returns the row of the home, with the highest number of messages and of bytes that any share has. */
-    public void statFullestShare(DestinationName name) {
-        steps.stat(name, found -> steps.finish(List.of(ShareRows.fullest(found.rows()))));
+    /** Returns the row of the home, with the highest number of messages and of bytes that any queue partition has. */
+    public void statFullestQueuePartition(DestinationName name) {
+        steps.stat(name, found -> steps.finish(List.of(PartitionedRows.fullest(found.rows()))));
     }
 
-    /** As {@link #confirmHome}, for a share on a partition. An added partition first gets a topic's wildcard subscribers. */
-    public void confirmShare(DestinationName name, int partition, boolean create) {
+    /**
+     * As {@link #confirmHome}, for a queue partition on a partition. An added partition first gets a topic's wildcard
+     * subscribers.
+     */
+    public void confirmQueuePartition(DestinationName name, int partition, boolean create) {
         if (name.kind() == DestinationName.Kind.TOPIC && partition > engine.hashModulus()) {
             new WildcardCoverage(steps, timer, name, partition).await(() -> confirmHome(name, create));
         } else {
@@ -250,9 +263,9 @@ public final class AdminOperation {
     }
 
     /** If a queue does not extend to a partition, moves its messages from there into the queue and deletes what is left. */
-    public void removeStrayShare(String name, int partition) {
+    public void removeStrayQueuePartition(String name, int partition) {
         steps.statHome(queue(name), queue -> {
-            ShareLayout layout = queue.layout();
+            QueueLayout layout = queue.layout();
             if (layout.isExplicit()
                     ? layout.partitionOf(0) == partition
                     : layout.partitions().contains(partition)) {
@@ -278,7 +291,7 @@ public final class AdminOperation {
         Runnable confirm = () -> steps.ask(
                 home,
                 name.kind().isQueue() ? AdminVerb.QUEUE_ALTER : AdminVerb.TOPIC_ALTER,
-                Steps.named(name),
+                AdminSteps.named(name),
                 altered -> steps.statHome(name, found -> steps.finish(List.of(found.settings()))));
         boolean queue = name.kind() == DestinationName.Kind.QUEUE;
         if (create && !name.kind().isTemporary()) {
@@ -286,8 +299,8 @@ public final class AdminOperation {
                     List.of(home),
                     queue ? AdminVerb.QUEUE_CREATE : AdminVerb.TOPIC_CREATE,
                     queue
-                            ? Steps.named(name)
-                            : Map.of(NAME, name.name(), DestinationSetting.LAYOUT.key(), ShareLayout.GATHERED),
+                            ? AdminSteps.named(name)
+                            : Map.of(NAME, name.name(), DestinationSetting.LAYOUT.key(), QueueLayout.GATHERED),
                     Set.of(ErrorCode.DESTINATION_CONFLICT, ErrorCode.RESOURCE_EXHAUSTED, ErrorCode.INVALID_ARGUMENT),
                     created -> confirm.run());
         } else {
@@ -304,9 +317,9 @@ public final class AdminOperation {
                 !to.rows().get(0).getOrDefault(AdminColumn.KIND.key(), "").startsWith("temporary");
         IntPredicate reaches =
                 partition -> canForward || to.layout().partitions().contains(partition);
-        for (Map<String, String> share : from.rows()) {
-            int partition = (int) ShareRows.number(share, AdminColumn.PARTITION);
-            if (!reaches.test(partition) && ShareRows.number(share, AdminColumn.MESSAGES) > 0) {
+        for (Map<String, String> queuePartition : from.rows()) {
+            int partition = (int) PartitionedRows.number(queuePartition, AdminColumn.PARTITION);
+            if (!reaches.test(partition) && PartitionedRows.number(queuePartition, AdminColumn.MESSAGES) > 0) {
                 steps.refuse(
                         ErrorCode.INVALID_ARGUMENT,
                         to.name(),
@@ -316,58 +329,63 @@ public final class AdminOperation {
                 return;
             }
         }
-        List<Recipient> sources = from.shares().stream()
+        List<Recipient> sources = from.queuePartitions().stream()
                 .filter(each -> reaches.test(each.partition()))
                 .toList();
         // The steps of an atomic operation run side by side, and each would take the same room. So would another move.
         Runnable move = to.isLimited()
                 ? () -> atomically(
                         to.name(),
-                        Attempt.Lock.ROOM,
+                        AtomicAttempt.Lock.ROOM,
                         turn -> removeInTurn(turn.once().removing(request), request, sources, List.of()))
                 : () -> remove(request, from.name(), sources);
         if (to.others().isEmpty()) {
             move.run();
         } else {
-            steps.openShares(to.name(), move);
+            steps.openQueuePartitions(to.name(), move);
         }
     }
 
-    private void remove(AdminRequest request, DestinationName queue, List<Recipient> shares) {
+    private void remove(AdminRequest request, DestinationName queue, List<Recipient> queuePartitions) {
         // A recorded step cannot fix a limited number of delayed messages, because they have no sequences.
         // Named messages need no record: a repetition takes no others.
-        if (shares.size() < 2
+        if (queuePartitions.size() < 2
                 || request.text(AdminArgument.MESSAGES).isPresent()
                 || request.verb() == AdminVerb.MESSAGE_DELIVER
                 || request.flag(AdminArgument.DELAYED_ONLY)) {
-            removeInTurn(steps.removing(request), request, shares, List.of());
+            removeInTurn(steps.removing(request), request, queuePartitions, List.of());
             return;
         }
         long limit = request.count(AdminArgument.LIMIT).orElse(Long.MAX_VALUE);
         atomically(
-                queue, Attempt.Lock.NONE, attempt -> new AtomicChanges(attempt, request, timer).remove(shares, limit));
+                queue,
+                AtomicAttempt.Lock.NONE,
+                attempt -> new AtomicChanges(attempt, request, timer).remove(queuePartitions, limit));
     }
 
-    /** Takes messages from one share after the other, up to the limit. */
+    /** Takes messages from one queue partition after the other, up to the limit. */
     private static void removeInTurn(
-            Steps steps, AdminRequest request, List<Recipient> shares, List<Map<String, String>> earlier) {
+            AdminSteps steps,
+            AdminRequest request,
+            List<Recipient> queuePartitions,
+            List<Map<String, String>> earlier) {
         long left = request.count(AdminArgument.LIMIT).orElse(Long.MAX_VALUE)
-                - ShareRows.sum(earlier, AdminColumn.AFFECTED)
-                - ShareRows.sum(earlier, AdminColumn.SKIPPED);
-        if (shares.isEmpty() || left <= 0) {
-            steps.finish(List.of(ShareRows.affected(request.verb(), earlier)));
+                - PartitionedRows.sum(earlier, AdminColumn.AFFECTED)
+                - PartitionedRows.sum(earlier, AdminColumn.SKIPPED);
+        if (queuePartitions.isEmpty() || left <= 0) {
+            steps.finish(List.of(PartitionedRows.affected(request.verb(), earlier)));
             return;
         }
         Map<String, String> arguments = new LinkedHashMap<>(request.arguments());
         arguments.replace(AdminArgument.LIMIT.key(), String.valueOf(left));
         steps.askEach(
-                shares.subList(0, 1),
+                queuePartitions.subList(0, 1),
                 request.verb(),
                 arguments,
                 rows -> removeInTurn(
                         steps,
                         request,
-                        shares.subList(1, shares.size()),
+                        queuePartitions.subList(1, queuePartitions.size()),
                         Stream.concat(earlier.stream(), rows.stream()).toList()));
     }
 }

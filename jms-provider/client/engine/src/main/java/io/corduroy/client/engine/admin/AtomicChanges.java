@@ -1,7 +1,7 @@
 package io.corduroy.client.engine.admin;
 
 import io.corduroy.client.engine.Completion;
-import io.corduroy.client.engine.admin.Attempt.Step;
+import io.corduroy.client.engine.admin.AtomicAttempt.Step;
 import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminRequest;
@@ -18,21 +18,21 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Turns a request into the steps of an {@link Attempt}. A change that needs only one record is sent directly. */
-record AtomicChanges(Attempt attempt, AdminRequest request, AdminOperation.Timer timer) {
+/** Turns a request into the steps of an {@link AtomicAttempt}. A change that needs only one record is sent directly. */
+record AtomicChanges(AtomicAttempt attempt, AdminRequest request, AdminOperation.Timer timer) {
 
     private static final String PARTITIONS = DestinationSetting.PARTITIONS.key();
 
-    private DestinationChanges direct(Steps steps) {
+    private DestinationChanges direct(AdminSteps steps) {
         return new DestinationChanges(steps, request, timer);
     }
 
     /**
      * Deletes a queue's bindings first, or they would re-create the queue; then the home, so that no client
-     * finds the other shares.
+     * finds the other queue partitions.
      */
     void delete(DestinationName name) {
-        Steps steps = attempt.steps();
+        AdminSteps steps = attempt.steps();
         steps.stat(
                 name,
                 found -> unbinding(found, unbind -> {
@@ -56,18 +56,18 @@ record AtomicChanges(Attempt attempt, AdminRequest request, AdminOperation.Timer
         RoutingSteps.findBindings(
                 attempt.steps(),
                 queue,
-                bindings -> Steps.inTurn(
+                bindings -> AdminSteps.inTurn(
                         bindings.iterator(),
                         (binding, next) -> addUnbinding(binding, all, next),
                         () -> then.accept(all)));
     }
 
     private void addUnbinding(Map<String, String> binding, List<Step> all, Runnable next) {
-        Steps steps = attempt.steps();
+        AdminSteps steps = attempt.steps();
         Map<String, String> forced = new TreeMap<>(binding);
         forced.put(AdminArgument.FORCE.key(), "true");
         AdminRequest deletion = new AdminRequest(AdminVerb.SUBSCRIPTION_DELETE, forced);
-        new Steps(steps.engine(), Completion.of(steps::finish, failure -> {
+        new AdminSteps(steps.engine(), Completion.of(steps::finish, failure -> {
                     if (failure.code() == ErrorCode.DESTINATION_UNKNOWN) {
                         next.run();
                     } else {
@@ -75,14 +75,14 @@ record AtomicChanges(Attempt attempt, AdminRequest request, AdminOperation.Timer
                     }
                 }))
                 .statHome(deletion.destination(), topic -> {
-                    all.addAll(Step.onEach(topic.shares(), deletion.verb(), forced));
+                    all.addAll(Step.onEach(topic.queuePartitions(), deletion.verb(), forced));
                     next.run();
                 });
     }
 
     /** As {@link #alter}, unless a command has meanwhile set one of the settings to unset. */
     void followRules(DestinationName name) {
-        Steps steps = attempt.steps();
+        AdminSteps steps = attempt.steps();
         steps.statHome(name, found -> {
             List<String> sources = List.of(found.rows()
                     .get(0)
@@ -98,44 +98,47 @@ record AtomicChanges(Attempt attempt, AdminRequest request, AdminOperation.Timer
     }
 
     void alter(DestinationName name) {
-        Steps steps = attempt.steps();
+        AdminSteps steps = attempt.steps();
         steps.stat(name, found -> {
             DestinationChanges changes = direct(steps);
             if (changes.widens(found)) {
                 changes.prepareWidening(
                         found, (listed, count) -> steps.stat(name, stream -> whole(stream, all -> widen(all, count))));
             } else if (found.isStream()) {
-                // Even with one share: only a decision proves that no widening has ended since the layout was read.
+                // Even with one queue partition: only a decision proves that no widening has ended since the layout was
+                // read.
                 whole(found, all -> attempt.carryOut(alteration(all)));
             } else if (found.others().isEmpty() || !changes.keepsLayout(found)) {
                 direct(attempt.once()).alter(found);
             } else {
-                changes.withAllShares(found, () -> attempt.carryOut(alteration(found)));
+                changes.withAllQueuePartitions(found, () -> attempt.carryOut(alteration(found)));
             }
         });
     }
 
-    /** Calls back with the rows of all shares of a stream, after creating those that are missing. */
+    /** Calls back with the rows of all queue partitions of a stream, after creating those that are missing. */
     private void whole(DestinationInfo stream, Consumer<DestinationInfo> then) {
         if (stream.hasAllRows()) {
             then.accept(stream);
             return;
         }
-        Steps steps = attempt.steps();
-        steps.openShares(
+        AdminSteps steps = attempt.steps();
+        steps.openQueuePartitions(
                 stream.name(),
                 () -> steps.stat(stream.name(), opened -> {
                     if (opened.hasAllRows()) {
                         then.accept(opened);
                     } else { // starts another attempt
-                        steps.completion().onFailed(Steps.unknown(stream.name() + " lacks a partition; try again"));
+                        steps.completion()
+                                .onFailed(AdminSteps.unknown(stream.name() + " lacks a partition; try again"));
                     }
                 }));
     }
 
     /**
-     * The home goes first: a share that is created later gets its settings. An attempt that has lost its turn in a failover
-     * can still add shares to a stream, which a concurrent alteration misses. They catch up here, before producers use them.
+     * The home goes first: a queue partition that is created later gets its settings. An attempt that has lost its turn
+     * in a failover can still add queue partitions to a stream, which a concurrent alteration misses. They catch up
+     * here, before producers use them.
      */
     private List<List<Step>> alteration(DestinationInfo destination) {
         Map<String, String> changes = direct(attempt.steps()).otherSettings();
@@ -148,7 +151,7 @@ record AtomicChanges(Attempt attempt, AdminRequest request, AdminOperation.Timer
         return List.of(onEach(List.of(destination.home()), changes), onEach(destination.others(), ofOthers));
     }
 
-    /** The added shares are listed and have their subscriptions, but no producer uses them yet. */
+    /** The added queue partitions are listed and have their subscriptions, but no producer uses them yet. */
     private void widen(DestinationInfo stream, int count) {
         boolean onlyWidens = direct(attempt.steps()).otherSettings().size() == 1 // the name
                 && stream.missedSettings().isEmpty();
@@ -161,36 +164,36 @@ record AtomicChanges(Attempt attempt, AdminRequest request, AdminOperation.Timer
     }
 
     void createSubscription(DestinationName name) {
-        Steps steps = attempt.steps();
+        AdminSteps steps = attempt.steps();
         RoutingSteps.openIfWildcard(
                 steps,
                 name,
                 () -> steps.statHome(name, topic -> {
                     if (topic.others().isEmpty()) {
-                        new SubscriptionShares(attempt.once(), request).create(topic);
+                        new PartitionedSubscription(attempt.once(), request).create(topic);
                     } else {
-                        steps.openShares(name, () -> createOnShares(topic));
+                        steps.openQueuePartitions(name, () -> createOnQueuePartitions(topic));
                     }
                 }));
     }
 
-    private void createOnShares(DestinationInfo topic) {
-        Steps steps = attempt.steps();
-        attempt.prepare(onEach(topic.shares(), request.arguments()), prepared -> {
+    private void createOnQueuePartitions(DestinationInfo topic) {
+        AdminSteps steps = attempt.steps();
+        attempt.prepare(onEach(topic.queuePartitions(), request.arguments()), prepared -> {
             if (!prepared.missing().isEmpty()) {
                 steps.completion().onFailed(prepared.missing().get(0));
             } else if (prepared.rows().size() == topic.layout().size()) {
-                new SubscriptionShares(steps, request).refuseAsExisting(topic);
+                new PartitionedSubscription(steps, request).refuseAsExisting(topic);
             } else {
                 attempt.decide();
             }
         });
     }
 
-    /** Even a single share takes a step, because a step releases a deep backlog in slices. */
+    /** Even a single queue partition takes a step, because a step releases a deep backlog in slices. */
     void deleteSubscription(DestinationName name) {
         attempt.steps().statHome(name, topic -> {
-            attempt.prepare(onEach(topic.shares(), request.arguments()), prepared -> {
+            attempt.prepare(onEach(topic.queuePartitions(), request.arguments()), prepared -> {
                 if (prepared.missing().size() == topic.layout().size()) {
                     attempt.steps().completion().onFailed(prepared.missing().get(0));
                 } else {
@@ -200,21 +203,25 @@ record AtomicChanges(Attempt attempt, AdminRequest request, AdminOperation.Timer
         });
     }
 
-    /** Purges or moves share by share. With a limit, each share reports how many messages it will take. */
-    void remove(List<Recipient> shares, long left) {
-        if (shares.isEmpty() || left <= 0) {
-            attempt.decideCounted(rows -> List.of(ShareRows.affected(request.verb(), rows)));
+    /**
+     * Purges or moves the messages of one queue partition after the other. With a limit, each reports how many messages
+     * it will take.
+     */
+    void remove(List<Recipient> queuePartitions, long left) {
+        if (queuePartitions.isEmpty() || left <= 0) {
+            attempt.decideCounted(rows -> List.of(PartitionedRows.affected(request.verb(), rows)));
             return;
         }
         Map<String, String> arguments = new LinkedHashMap<>(request.arguments());
         arguments.replace(AdminArgument.LIMIT.key(), String.valueOf(left));
         attempt.prepare(
-                onEach(shares.subList(0, 1), arguments),
+                onEach(queuePartitions.subList(0, 1), arguments),
                 prepared -> remove(
-                        shares.subList(1, shares.size()), left - ShareRows.sum(prepared.rows(), AdminColumn.AFFECTED)));
+                        queuePartitions.subList(1, queuePartitions.size()),
+                        left - PartitionedRows.sum(prepared.rows(), AdminColumn.AFFECTED)));
     }
 
-    private List<Step> onEach(List<Recipient> shares, Map<String, String> arguments) {
-        return Step.onEach(shares, request.verb(), arguments);
+    private List<Step> onEach(List<Recipient> queuePartitions, Map<String, String> arguments) {
+        return Step.onEach(queuePartitions, request.verb(), arguments);
     }
 }

@@ -54,10 +54,10 @@ final class ConnectionRows {
                 .count();
         row.put(AdminColumn.CONSUMERS.key(), String.valueOf(consumers));
         for (AdminColumn column : List.of(AdminColumn.IN_FLIGHT, AdminColumn.SENT, AdminColumn.ACKNOWLEDGED)) {
-            row.put(column.key(), String.valueOf(ShareRows.sum(parts, column)));
+            row.put(column.key(), String.valueOf(PartitionedRows.sum(parts, column)));
         }
         for (AdminColumn column : List.of(AdminColumn.SEND_RATE, AdminColumn.ACK_RATE)) {
-            row.put(column.key(), ShareRows.sumOfRates(parts, column));
+            row.put(column.key(), PartitionedRows.sumOfRates(parts, column));
         }
         return row;
     }

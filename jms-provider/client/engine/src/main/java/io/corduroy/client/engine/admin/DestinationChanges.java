@@ -7,7 +7,7 @@ import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.ErrorCode;
-import io.corduroy.protocol.ShareLayout;
+import io.corduroy.protocol.QueueLayout;
 import io.corduroy.protocol.routing.TopicPattern;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,10 +15,10 @@ import java.util.Map;
 import java.util.function.ObjIntConsumer;
 
 /**
- * The changes of a destination that need no decision, and the preparations for those of {@link AtomicChanges}. A destination exists
- * as long as its home has it, and its other shares are created on demand.
+ * The changes of a destination that need no decision, and the preparations for those of {@link AtomicChanges}. A
+ * destination exists as long as its home has it, and its other queue partitions are created on demand.
  */
-record DestinationChanges(Steps steps, AdminRequest request, AdminOperation.Timer timer) {
+record DestinationChanges(AdminSteps steps, AdminRequest request, AdminOperation.Timer timer) {
 
     private static final String PARTITIONS = DestinationSetting.PARTITIONS.key();
     private static final String LAYOUT = DestinationSetting.LAYOUT.key();
@@ -28,25 +28,25 @@ record DestinationChanges(Steps steps, AdminRequest request, AdminOperation.Time
     }
 
     private int requestedCount(int otherwise) {
-        int listed = ShareLayout.partitionsIn(requestedLayout()).size();
+        int listed = QueueLayout.partitionsIn(requestedLayout()).size();
         return Integer.parseInt(request.arguments()
                 .getOrDefault(PARTITIONS, String.valueOf(listed == 0 ? otherwise : listed))
                 .strip());
     }
 
     private String requestedLayout() {
-        return ShareLayout.textIn(request.arguments());
+        return QueueLayout.textIn(request.arguments());
     }
 
     private void writeHome(DestinationName name, int count, Map<String, String> arguments) {
         arguments.replace(PARTITIONS, String.valueOf(count));
-        Steps change = steps.changing();
+        AdminSteps change = steps.changing();
         Runnable write = () -> change.ask(
                 steps.homeOf(name),
                 request.verb(),
                 arguments,
-                rows -> change.openShares(name, () -> steps.finish(rows)));
-        if (requestedLayout().equals(ShareLayout.EVEN)) {
+                rows -> change.openQueuePartitions(name, () -> steps.finish(rows)));
+        if (requestedLayout().equals(QueueLayout.EVEN)) {
             EvenPlacement.extend(steps, List.of(), count, layout -> {
                 arguments.put(LAYOUT, layout);
                 write.run();
@@ -61,7 +61,7 @@ record DestinationChanges(Steps steps, AdminRequest request, AdminOperation.Time
     }
 
     boolean keepsLayout(DestinationInfo destination) {
-        String layout = ShareLayout.textIn(destination.settings());
+        String layout = QueueLayout.textIn(destination.settings());
         return requestedCount(presentCount(destination)) == presentCount(destination)
                 && request.arguments().getOrDefault(LAYOUT, layout).equals(layout);
     }
@@ -79,10 +79,10 @@ record DestinationChanges(Steps steps, AdminRequest request, AdminOperation.Time
                 .start(stream, requestedLayout());
     }
 
-    /** Alters a destination that has one share, or gives one that is no stream another layout. */
+    /** Alters a destination that has one queue partition, or gives one that is no stream another layout. */
     void alter(DestinationInfo destination) {
         if (keepsLayout(destination)) {
-            withAllShares(
+            withAllQueuePartitions(
                     destination,
                     () -> steps.changing()
                             .ask(destination.home(), request.verb(), otherSettings(), rows -> steps.finish(List.of())));
@@ -105,16 +105,19 @@ record DestinationChanges(Steps steps, AdminRequest request, AdminOperation.Time
         return changes;
     }
 
-    /** Missing shares are created before an alteration, or one could later be created with the former settings. */
-    void withAllShares(DestinationInfo destination, Runnable then) {
+    /**
+     * Missing queue partitions are created before an alteration, or one could later be created with the former
+     * settings.
+     */
+    void withAllQueuePartitions(DestinationInfo destination, Runnable then) {
         if (!destination.hasAllRows()) {
-            steps.openShares(destination.name(), then);
+            steps.openQueuePartitions(destination.name(), then);
         } else {
             then.run();
         }
     }
 
-    /** Empty shares are created on demand, so the queue is unchanged until its home is replaced. */
+    /** Empty queue partitions are created on demand, so the queue is unchanged until its home is replaced. */
     private void repartition(DestinationInfo queue, int count) {
         Map<String, String> arguments = new LinkedHashMap<>(request.arguments());
         arguments.put(PARTITIONS, String.valueOf(count));
@@ -140,7 +143,7 @@ record DestinationChanges(Steps steps, AdminRequest request, AdminOperation.Time
         }
         Map<String, String> unchanged =
                 Map.of(AdminArgument.NAME.key(), queue.name().name(), PARTITIONS, count);
-        steps.openShares(
+        steps.openQueuePartitions(
                 queue.name(),
                 () -> steps.ask(
                         queue.home(),
@@ -149,9 +152,9 @@ record DestinationChanges(Steps steps, AdminRequest request, AdminOperation.Time
                         home -> steps.askEach(queue.others(), request.verb(), unchanged, rows -> then.run())));
     }
 
-    /** Deletes a destination that has one share. */
+    /** Deletes a destination that has one queue partition. */
     void delete(DestinationInfo destination) {
-        // Deleting an empty share changes nothing: it is created again on demand.
+        // Deleting an empty queue partition changes nothing: it is created again on demand.
         boolean empty = !request.flag(AdminArgument.FORCE)
                 && destination.name().kind().isQueue()
                 && destination.count(AdminColumn.RETAINED) == 0;
@@ -184,7 +187,7 @@ record DestinationChanges(Steps steps, AdminRequest request, AdminOperation.Time
         steps.askEach(
                 destination.others(),
                 destination.name().kind().isQueue() ? AdminVerb.QUEUE_DELETE : AdminVerb.TOPIC_DELETE,
-                Steps.named(destination.name()),
+                AdminSteps.named(destination.name()),
                 deleted -> then.run());
     }
 }

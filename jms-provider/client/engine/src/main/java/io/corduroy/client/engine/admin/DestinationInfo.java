@@ -3,7 +3,7 @@ package io.corduroy.client.engine.admin;
 import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSetting;
-import io.corduroy.protocol.ShareLayout;
+import io.corduroy.protocol.QueueLayout;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,26 +13,26 @@ import java.util.stream.Stream;
 /**
  * A queue or topic as its partitions describe it.
  *
- * @param rows the home's, then those of the other shares that were asked and exist
+ * @param rows the home's, then those of the other queue partitions that were asked and exist
  */
-record DestinationInfo(DestinationName name, int homePartition, ShareLayout layout, List<Map<String, String>> rows) {
+record DestinationInfo(DestinationName name, int homePartition, QueueLayout layout, List<Map<String, String>> rows) {
 
-    /** The entry that records the layout; usually share 0. */
+    /** The entry that records the layout; usually queue partition 0. */
     Recipient home() {
-        return share(homePartition, 0);
+        return queuePartition(homePartition, 0);
     }
 
-    List<Recipient> shares() {
+    List<Recipient> queuePartitions() {
         return IntStream.range(0, layout.size())
-                .mapToObj(share -> share(layout.partitionOf(share), share))
+                .mapToObj(queuePartition -> queuePartition(layout.partitionOf(queuePartition), queuePartition))
                 .toList();
     }
 
     List<Recipient> others() {
-        return shares().stream().filter(each -> !each.equals(home())).toList();
+        return queuePartitions().stream().filter(each -> !each.equals(home())).toList();
     }
 
-    private Recipient share(int partition, int number) {
+    private Recipient queuePartition(int partition, int number) {
         return new Recipient(partition, layout.isExplicit() ? number + "@" + layout.id() : "");
     }
 
@@ -53,12 +53,12 @@ record DestinationInfo(DestinationName name, int homePartition, ShareLayout layo
         return "true".equals(rows.get(0).get(DestinationSetting.STREAM.key()));
     }
 
-    /** Whether every share was asked and exists. */
+    /** Whether every queue partition was asked and exists. */
     boolean hasAllRows() {
         return rows.size() > others().size();
     }
 
-    /** The home's settings, apart from the layout and count, for which some share has another value. */
+    /** The home's settings, apart from the layout and count, for which some queue partition has another value. */
     Map<String, String> missedSettings() {
         Map<String, String> missed = settings();
         missed.remove(DestinationSetting.PARTITIONS.key());
@@ -69,6 +69,6 @@ record DestinationInfo(DestinationName name, int homePartition, ShareLayout layo
     }
 
     long count(AdminColumn column) {
-        return ShareRows.number(ShareRows.merge(rows).get(0), column);
+        return PartitionedRows.number(PartitionedRows.merge(rows).get(0), column);
     }
 }

@@ -2,7 +2,7 @@ package io.corduroy.client.engine.admin;
 
 import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminVerb;
-import io.corduroy.protocol.ShareLayout;
+import io.corduroy.protocol.QueueLayout;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -10,24 +10,30 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** Distributes a destination's shares over all log partitions, preferring those that hold the fewest destinations. */
+/**
+ * Distributes a destination's queue partitions over all log partitions, preferring those that hold the fewest
+ * destinations.
+ */
 final class EvenPlacement {
 
     private EvenPlacement() {}
 
-    /** Calls back with the value of the layout setting for {@code count} shares, of which the first are placed already. */
-    static void extend(Steps steps, List<Integer> placed, int count, Consumer<String> then) {
+    /**
+     * Calls back with the value of the layout setting for {@code count} queue partitions, of which the first are placed
+     * already.
+     */
+    static void extend(AdminSteps steps, List<Integer> placed, int count, Consumer<String> then) {
         steps.askAll(AdminVerb.NODE_STAT, Map.of(), rows -> {
             List<Integer> byLoad = rows.stream()
-                    .sorted(Comparator.comparingLong(row -> ShareRows.number(row, AdminColumn.DESTINATIONS)))
-                    .map(row -> (int) ShareRows.number(row, AdminColumn.PARTITION))
+                    .sorted(Comparator.comparingLong(row -> PartitionedRows.number(row, AdminColumn.DESTINATIONS)))
+                    .map(row -> (int) PartitionedRows.number(row, AdminColumn.PARTITION))
                     .toList();
             List<Integer> layout = new ArrayList<>(placed);
             while (layout.size() < count) {
                 layout.add(
                         Collections.min(byLoad, Comparator.comparingInt(each -> Collections.frequency(layout, each))));
             }
-            then.accept(new ShareLayout(layout, count, "").text());
+            then.accept(new QueueLayout(layout, count, "").text());
         });
     }
 }

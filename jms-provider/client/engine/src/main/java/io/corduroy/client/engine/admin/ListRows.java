@@ -15,9 +15,10 @@ public final class ListRows {
     /** The result of a request; the rows of other verbs are returned as they are. */
     public static List<Map<String, String>> merge(AdminRequest request, List<Map<String, String>> rows) {
         return switch (request.verb()) {
-            case QUEUE_LIST, TOPIC_LIST -> limited(request, ShareRows.mergeByName(rows));
-            case SUBSCRIPTION_LIST -> limited(request, ShareRows.mergeSubscriptions(rows));
-            case TOPIC_BINDINGS -> limited(request, ShareRows.mergeBy(rows, AdminColumn.TOPIC, AdminColumn.QUEUE));
+            case QUEUE_LIST, TOPIC_LIST -> limited(request, PartitionedRows.mergeByName(rows));
+            case SUBSCRIPTION_LIST -> limited(request, PartitionedRows.mergeSubscriptions(rows));
+            case TOPIC_BINDINGS ->
+                limited(request, PartitionedRows.mergeBy(rows, AdminColumn.TOPIC, AdminColumn.QUEUE));
             case TRANSACTION_LIST -> limited(request, rows);
             case CONNECTION_LIST -> ConnectionRows.merge(request, rows);
             case PRODUCER_LIST -> TrafficRows.mergeProducers(request, rows);
@@ -46,7 +47,7 @@ public final class ListRows {
     /** Of the candidates for a deletion by idle time, those that are idle on all their partitions. */
     public static List<Map<String, String>> idle(AdminRequest request, List<Map<String, String>> rows) {
         long idleMs = request.durationMs(AdminArgument.IDLE).orElseThrow();
-        return ShareRows.mergeBy(
+        return PartitionedRows.mergeBy(
                         rows,
                         AdminColumn.NAME,
                         AdminColumn.TOPIC,
@@ -54,7 +55,7 @@ public final class ListRows {
                         AdminColumn.CLIENT_ID,
                         AdminColumn.KIND)
                 .stream()
-                .filter(row -> ShareRows.number(row, AdminColumn.IDLE_MS) >= idleMs)
+                .filter(row -> PartitionedRows.number(row, AdminColumn.IDLE_MS) >= idleMs)
                 .toList();
     }
 }

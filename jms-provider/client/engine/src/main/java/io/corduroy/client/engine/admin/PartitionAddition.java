@@ -6,7 +6,7 @@ import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.ErrorCode;
-import io.corduroy.protocol.ShareLayout;
+import io.corduroy.protocol.QueueLayout;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -16,15 +16,16 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * Adds shares to a stream. The home first lists them, so that consumers open them; then they get the subscriptions of share 0;
- * only then does the caller raise the partition count, by which producers route. An interrupted widening can be repeated.
+ * Adds stream partitions to a stream. The home first lists them, so that consumers open them; then they get the
+ * subscriptions of stream partition 0; only then does the caller raise the partition count, by which producers route.
+ * An interrupted widening can be repeated.
  */
 final class PartitionAddition {
 
     private static final int PAUSE_MS = 50;
     private static final int MAX_PASSES = 200;
 
-    private final Steps steps;
+    private final AdminSteps steps;
     private final AdminOperation.Timer timer;
     private final DestinationName name;
     private final int count;
@@ -33,7 +34,11 @@ final class PartitionAddition {
     private boolean complete;
 
     PartitionAddition(
-            Steps steps, AdminOperation.Timer timer, DestinationName name, int count, Consumer<DestinationInfo> done) {
+            AdminSteps steps,
+            AdminOperation.Timer timer,
+            DestinationName name,
+            int count,
+            Consumer<DestinationInfo> done) {
         this.steps = steps;
         this.timer = timer;
         this.name = name;
@@ -43,9 +48,9 @@ final class PartitionAddition {
 
     /** Starts with the requested value of the layout setting, which may be empty. */
     void start(DestinationInfo stream, String requested) {
-        int listed = ShareLayout.partitionsIn(requested).size();
-        Consumer<String> list = layout ->
-                listAtHome(stream, layout, () -> steps.openShares(name, () -> steps.statHome(name, this::pass)));
+        int listed = QueueLayout.partitionsIn(requested).size();
+        Consumer<String> list = layout -> listAtHome(
+                stream, layout, () -> steps.openQueuePartitions(name, () -> steps.statHome(name, this::pass)));
         if (!"true".equals(stream.settings().get(DestinationSetting.STREAM.key()))) {
             steps.refuse(
                     ErrorCode.INVALID_ARGUMENT,
@@ -79,18 +84,19 @@ final class PartitionAddition {
 
     /** Repeats until one pass finds nothing to do. */
     private void pass(DestinationInfo stream) {
-        Recipient first = stream.shares().get(0);
-        Iterator<Recipient> added = stream.shares().stream()
+        Recipient first = stream.queuePartitions().get(0);
+        Iterator<Recipient> added = stream.queuePartitions().stream()
                 .limit(count)
                 .skip(stream.layout().writable())
                 .iterator();
         complete = true;
-        // The empty alteration proves that the leader of share 0 is current.
+        // The empty alteration proves that the leader of stream partition 0 is current.
         steps.ask(
                 first,
                 AdminVerb.TOPIC_ALTER,
-                Steps.named(name),
-                current -> Steps.inTurn(added, (share, next) -> match(first, share, next), () -> afterPass(stream)));
+                AdminSteps.named(name),
+                current -> AdminSteps.inTurn(
+                        added, (queuePartition, next) -> match(first, queuePartition, next), () -> afterPass(stream)));
     }
 
     private void afterPass(DestinationInfo stream) {
@@ -107,7 +113,7 @@ final class PartitionAddition {
         }
     }
 
-    /** Subscriptions begin on share 0, which is read last: one that it lacks has been deleted. */
+    /** Subscriptions begin on stream partition 0, which is read last: one that it lacks has been deleted. */
     private void match(Recipient first, Recipient added, Runnable then) {
         Map<String, String> topic = Map.of(AdminArgument.TOPIC.key(), name.name());
         steps.ask(
@@ -117,12 +123,12 @@ final class PartitionAddition {
                 present -> steps.ask(first, AdminVerb.SUBSCRIPTION_LIST, topic, wanted -> {
                     List<Map<String, String>> missing = durableOnlyIn(wanted, present);
                     complete &= missing.isEmpty()
-                            && ShareRows.sum(present, AdminColumn.CONSUMERS)
-                                    >= ShareRows.sum(wanted, AdminColumn.CONSUMERS)
+                            && PartitionedRows.sum(present, AdminColumn.CONSUMERS)
+                                    >= PartitionedRows.sum(wanted, AdminColumn.CONSUMERS)
                             && present.size() >= wanted.size();
                     List<Map<String, String>> deleted = durableOnlyIn(present, wanted);
                     complete &= deleted.isEmpty();
-                    Steps.inTurn(
+                    AdminSteps.inTurn(
                             deleted.iterator(),
                             (row, next) -> steps.askEach(
                                     List.of(added),
@@ -130,7 +136,7 @@ final class PartitionAddition {
                                     identityOf(row),
                                     Set.of(ErrorCode.SUBSCRIPTION_UNKNOWN, ErrorCode.IN_USE),
                                     none -> next.run()),
-                            () -> Steps.inTurn(missing.iterator(), (row, next) -> copy(row, added, next), then));
+                            () -> AdminSteps.inTurn(missing.iterator(), (row, next) -> copy(row, added, next), then));
                 }));
     }
 

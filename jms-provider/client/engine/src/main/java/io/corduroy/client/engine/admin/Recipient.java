@@ -1,13 +1,13 @@
 package io.corduroy.client.engine.admin;
 
-import io.corduroy.protocol.ShareLayout;
+import io.corduroy.protocol.QueueLayout;
 import java.util.Map;
 import java.util.TreeMap;
 
 /**
  * The recipient of one request of an operation.
  *
- * @param address which of a destination's shares on the partition is meant; empty if there can be only one
+ * @param address which of a destination's queue partitions on the partition is meant; empty if there can be only one
  */
 record Recipient(int partition, String address) {
 
@@ -18,7 +18,7 @@ record Recipient(int partition, String address) {
     Map<String, String> addressed(Map<String, String> arguments) {
         Map<String, String> all = new TreeMap<>(arguments);
         if (!address.isEmpty()) {
-            all.put(ShareLayout.SHARE_ARGUMENT, address);
+            all.put(QueueLayout.QUEUE_PARTITION_ARGUMENT, address);
         }
         return all;
     }

@@ -10,7 +10,7 @@ import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.ErrorCode;
-import io.corduroy.protocol.ShareLayout;
+import io.corduroy.protocol.QueueLayout;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,23 +20,26 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Rewinds or forks every share of a destination. All shares are checked first. Within an {@link Attempt} it is atomic. */
+/**
+ * Rewinds or forks every queue partition of a destination. All queue partitions are checked first. Within an {@link
+ * AtomicAttempt} it is atomic.
+ */
 final class ReplayOperation {
     private final ClientEngine engine;
     private final AdminRequest request;
     private final Completion<List<Map<String, String>>> completion;
     private final boolean forks;
     private final String pointKey;
-    private final List<ShareCall> shares = new ArrayList<>();
+    private final List<QueuePartitionCall> queuePartitions = new ArrayList<>();
 
-    /** The request to one share, and its last result. */
-    private static final class ShareCall {
+    /** The request to one queue partition, and its last result. */
+    private static final class QueuePartitionCall {
         final int partition;
         final Map<String, String> arguments;
         Map<String, String> row = Map.of();
         Optional<Failure> failure = Optional.empty();
 
-        ShareCall(int partition, Map<String, String> arguments) {
+        QueuePartitionCall(int partition, Map<String, String> arguments) {
             this.partition = partition;
             this.arguments = new LinkedHashMap<>(arguments);
         }
@@ -50,7 +53,7 @@ final class ReplayOperation {
         pointKey = (forks ? AdminArgument.FORK_FROM : AdminArgument.REWIND_TO).key();
     }
 
-    /** Carries out a request that changes nothing, or the rewind of a single share. */
+    /** Carries out a request that changes nothing, or the rewind of a single queue partition. */
     void start(DestinationInfo source) {
         check(source, () -> {
             if (request.flag(AdminArgument.CHECK)) {
@@ -63,21 +66,22 @@ final class ReplayOperation {
         });
     }
 
-    /** Carries out the request on all shares or on none. */
-    void start(DestinationInfo source, Attempt attempt) {
+    /** Carries out the request on all queue partitions or on none. */
+    void start(DestinationInfo source, AtomicAttempt attempt) {
         if (!forks && source.others().isEmpty()) {
             new ReplayOperation(engine, request, attempt.once().completion()).start(source);
             return;
         }
         check(source, () -> {
-            List<Attempt.Step> creation = forks
-                    ? List.of(new Attempt.Step(
+            List<AtomicAttempt.Step> creation = forks
+                    ? List.of(new AtomicAttempt.Step(
                             Recipient.on(engine.partitionOfName(request.required(AdminArgument.FORK_NAME))),
                             AdminVerb.QUEUE_CREATE,
                             targetOf(source)))
                     : List.of();
-            List<Attempt.Step> replays = shares.stream()
-                    .map(share -> new Attempt.Step(Recipient.on(share.partition), request.verb(), share.arguments))
+            List<AtomicAttempt.Step> replays = queuePartitions.stream()
+                    .map(queuePartition -> new AtomicAttempt.Step(
+                            Recipient.on(queuePartition.partition), request.verb(), queuePartition.arguments))
                     .toList();
             attempt.prepare(
                     creation,
@@ -92,41 +96,43 @@ final class ReplayOperation {
     }
 
     private void check(DestinationInfo source, Runnable then) {
-        ShareLayout layout = source.layout();
+        QueueLayout layout = source.layout();
         for (int number = 0; number < layout.size(); number++) {
             String text = Integer.toString(number);
             if (request.text(AdminArgument.REWIND_PARTITION).orElse(text).equals(text)) {
-                Recipient share = source.shares().get(number);
-                shares.add(new ShareCall(share.partition(), share.addressed(request.arguments())));
+                Recipient queuePartition = source.queuePartitions().get(number);
+                queuePartitions.add(new QueuePartitionCall(
+                        queuePartition.partition(), queuePartition.addressed(request.arguments())));
             }
         }
-        if (shares.isEmpty()) {
+        if (queuePartitions.isEmpty()) {
             refuse("stream-partition must be from 0 to " + (layout.size() - 1));
             return;
         }
         check(then);
     }
 
-    /** Only one share has the message that an ID names. The others start at its time. */
+    /** Only one queue partition has the message that an ID names. The others start at its time. */
     private void check(Runnable then) {
         askAll(true, () -> {
-            List<ShareCall> neverCreated = failedWith(ErrorCode.DESTINATION_UNKNOWN);
-            if (neverCreated.size() < shares.size()) {
-                shares.removeAll(neverCreated);
+            List<QueuePartitionCall> neverCreated = failedWith(ErrorCode.DESTINATION_UNKNOWN);
+            if (neverCreated.size() < queuePartitions.size()) {
+                queuePartitions.removeAll(neverCreated);
             }
-            List<ShareCall> withoutMessage = failedWith(ErrorCode.DELIVERY_UNKNOWN);
-            List<ShareCall> others = shares.stream()
-                    .filter(share -> !withoutMessage.contains(share))
+            List<QueuePartitionCall> withoutMessage = failedWith(ErrorCode.DELIVERY_UNKNOWN);
+            List<QueuePartitionCall> others = queuePartitions.stream()
+                    .filter(queuePartition -> !withoutMessage.contains(queuePartition))
                     .toList();
             Optional<Failure> failure = firstFailure(others);
             if (failure.isPresent()) {
                 completion.onFailed(failure.get());
             } else if (others.isEmpty()) {
-                refuse(firstFailure(shares).orElseThrow().text());
+                refuse(firstFailure(queuePartitions).orElseThrow().text());
             } else if (withoutMessage.isEmpty()) {
                 then.run();
             } else {
-                withoutMessage.forEach(share -> share.arguments.put(pointKey, cell(others.get(0), AdminColumn.TIME)));
+                withoutMessage.forEach(queuePartition ->
+                        queuePartition.arguments.put(pointKey, cell(others.get(0), AdminColumn.TIME)));
                 check(then);
             }
         });
@@ -134,10 +140,10 @@ final class ReplayOperation {
 
     /** A dry run fails where the fork itself would. */
     private void requireNoTarget(Runnable then) {
-        Steps steps = new Steps(engine, completion);
+        AdminSteps steps = new AdminSteps(engine, completion);
         DestinationName target =
                 new DestinationName(DestinationName.Kind.QUEUE, request.required(AdminArgument.FORK_NAME));
-        steps.askEach(List.of(steps.homeOf(target)), AdminVerb.QUEUE_STAT, Steps.named(target), rows -> {
+        steps.askEach(List.of(steps.homeOf(target)), AdminVerb.QUEUE_STAT, AdminSteps.named(target), rows -> {
             if (rows.isEmpty()) {
                 then.run();
             } else {
@@ -148,7 +154,7 @@ final class ReplayOperation {
 
     /** The arguments that create a fork's queue. */
     private Map<String, String> targetOf(DestinationInfo source) {
-        ShareLayout layout = source.layout();
+        QueueLayout layout = source.layout();
         String target = request.required(AdminArgument.FORK_NAME);
         Map<String, String> settings = source.settings();
         settings.remove(DestinationSetting.PAUSED.key());
@@ -158,29 +164,29 @@ final class ReplayOperation {
         // The fork must lie on its source's partitions.
         if (layout.isExplicit() || engine.partitionOfName(target) != source.homePartition()) {
             settings.put(
-                    DestinationSetting.LAYOUT.key(), new ShareLayout(layout.partitions(), layout.size(), "").text());
+                    DestinationSetting.LAYOUT.key(), new QueueLayout(layout.partitions(), layout.size(), "").text());
         }
         return settings;
     }
 
     private void askAll(boolean checkOnly, Runnable then) {
-        List<ShareCall> waiting = new ArrayList<>(shares);
-        for (ShareCall share : List.copyOf(shares)) {
-            Map<String, String> arguments = new LinkedHashMap<>(share.arguments);
+        List<QueuePartitionCall> waiting = new ArrayList<>(queuePartitions);
+        for (QueuePartitionCall queuePartition : List.copyOf(queuePartitions)) {
+            Map<String, String> arguments = new LinkedHashMap<>(queuePartition.arguments);
             arguments.put(AdminArgument.CHECK.key(), String.valueOf(checkOnly));
             Consumer<Optional<Failure>> ended = failure -> {
-                share.failure = failure;
-                if (waiting.remove(share) && waiting.isEmpty()) {
+                queuePartition.failure = failure;
+                if (waiting.remove(queuePartition) && waiting.isEmpty()) {
                     then.run();
                 }
             };
             engine.admin(
-                    share.partition,
+                    queuePartition.partition,
                     request.verb().key(),
                     arguments,
                     Completion.of(
                             rows -> {
-                                share.row = rows.get(0);
+                                queuePartition.row = rows.get(0);
                                 ended.accept(Optional.empty());
                             },
                             failure -> ended.accept(Optional.of(failure))));
@@ -188,18 +194,20 @@ final class ReplayOperation {
     }
 
     private void respond() {
-        Optional<Failure> failure = firstFailure(shares);
+        Optional<Failure> failure = firstFailure(queuePartitions);
         if (failure.isPresent()) {
             completion.onFailed(request.flag(AdminArgument.DRY_RUN) ? failure.get() : incomplete(failure.get()));
             return;
         }
-        completion.onDone(merge(shares.stream().map(share -> share.row).toList()));
+        completion.onDone(merge(queuePartitions.stream()
+                .map(queuePartition -> queuePartition.row)
+                .toList()));
     }
 
     private static List<Map<String, String>> merge(List<Map<String, String>> rows) {
         Map<String, String> whole = new LinkedHashMap<>(rows.isEmpty() ? Map.of() : rows.get(0));
         for (AdminColumn column : List.of(AdminColumn.AFFECTED, AdminColumn.SKIPPED)) {
-            whole.put(column.key(), Long.toString(ShareRows.sum(rows, column)));
+            whole.put(column.key(), Long.toString(PartitionedRows.sum(rows, column)));
         }
         whole.put(
                 AdminColumn.DETAIL.key(),
@@ -213,28 +221,34 @@ final class ReplayOperation {
     }
 
     private Failure incomplete(Failure cause) {
-        long done = shares.stream().filter(share -> share.failure.isEmpty()).count();
+        long done = queuePartitions.stream()
+                .filter(queuePartition -> queuePartition.failure.isEmpty())
+                .count();
         Failure failure = new Failure(
                 cause.kind(),
                 cause.code(),
-                cause.text() + "; confirmed on " + done + " of " + shares.size() + " partitions: "
+                cause.text() + "; confirmed on " + done + " of " + queuePartitions.size() + " partitions: "
                         + (forks ? "delete the new queue and fork again" : "repeat the rewind before consumers start"));
-        return forks || done > 0 ? Steps.partlyDone(failure) : failure;
+        return forks || done > 0 ? AdminSteps.partlyDone(failure) : failure;
     }
 
-    private List<ShareCall> failedWith(ErrorCode code) {
-        return shares.stream()
-                .filter(share ->
-                        share.failure.filter(failure -> failure.code() == code).isPresent())
+    private List<QueuePartitionCall> failedWith(ErrorCode code) {
+        return queuePartitions.stream()
+                .filter(queuePartition -> queuePartition
+                        .failure
+                        .filter(failure -> failure.code() == code)
+                        .isPresent())
                 .toList();
     }
 
-    private static Optional<Failure> firstFailure(List<ShareCall> among) {
-        return among.stream().flatMap(share -> share.failure.stream()).findFirst();
+    private static Optional<Failure> firstFailure(List<QueuePartitionCall> among) {
+        return among.stream()
+                .flatMap(queuePartition -> queuePartition.failure.stream())
+                .findFirst();
     }
 
-    private static String cell(ShareCall share, AdminColumn column) {
-        return share.row.getOrDefault(column.key(), "");
+    private static String cell(QueuePartitionCall queuePartition, AdminColumn column) {
+        return queuePartition.row.getOrDefault(column.key(), "");
     }
 
     private void refuse(String text) {

@@ -22,9 +22,9 @@ final class RoutingSteps {
     private RoutingSteps() {}
 
     /** A wildcard topic is created with its first subscription. */
-    static void openIfWildcard(Steps steps, DestinationName topic, Runnable then) {
+    static void openIfWildcard(AdminSteps steps, DestinationName topic, Runnable then) {
         if (TopicPattern.isWildcardTopic(topic)) {
-            steps.openShares(topic, then);
+            steps.openQueuePartitions(topic, then);
         } else {
             then.run();
         }
@@ -32,7 +32,7 @@ final class RoutingSteps {
 
     /** The queue is marked first: if the rest fails, a mark without a binding does no harm. */
     static void changeBinding(
-            Steps steps,
+            AdminSteps steps,
             AdminRequest request,
             Function<Completion<List<Map<String, String>>>, AdminOperation> operation) {
         Binding binding = new Binding(request.required(AdminArgument.TOPIC), request.required(AdminArgument.QUEUE));
@@ -70,7 +70,7 @@ final class RoutingSteps {
     }
 
     /** Calls back with the arguments that name each subscription which may feed a destination. */
-    static void findBindings(Steps steps, DestinationInfo queue, Consumer<List<Map<String, String>>> then) {
+    static void findBindings(AdminSteps steps, DestinationInfo queue, Consumer<List<Map<String, String>>> then) {
         List<Map<String, String>> found = new ArrayList<>();
         String name = queue.name().name();
         VirtualQueue.of(name)

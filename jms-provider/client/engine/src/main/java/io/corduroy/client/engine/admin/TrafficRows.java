@@ -21,14 +21,14 @@ final class TrafficRows {
         rows.stream()
                 .filter(row -> !isProducer(row))
                 .forEach(row -> connections.putIfAbsent(row.getOrDefault(CONNECTION, ""), row));
-        List<Map<String, String>> producers = ShareRows.mergeBy(
+        List<Map<String, String>> producers = PartitionedRows.mergeBy(
                 rows.stream().filter(TrafficRows::isProducer).toList(),
                 AdminColumn.NAME,
                 AdminColumn.KIND,
                 AdminColumn.CONNECTION,
                 AdminColumn.USER);
         return producers.stream()
-                .sorted(by(AdminColumn.NAME).thenComparing(row -> -ShareRows.rate(row, AdminColumn.SEND_RATE)))
+                .sorted(by(AdminColumn.NAME).thenComparing(row -> -PartitionedRows.rate(row, AdminColumn.SEND_RATE)))
                 .limit(request.count(AdminArgument.LIMIT).orElse(Long.MAX_VALUE))
                 .map(row -> withOrigin(row, connections.getOrDefault(row.getOrDefault(CONNECTION, ""), Map.of())))
                 .toList();
@@ -49,7 +49,7 @@ final class TrafficRows {
     }
 
     static List<Map<String, String>> mergeUsers(AdminRequest request, List<Map<String, String>> rows) {
-        return ShareRows.mergeBy(rows, AdminColumn.USER).stream()
+        return PartitionedRows.mergeBy(rows, AdminColumn.USER).stream()
                 .sorted(by(AdminColumn.USER))
                 .limit(request.count(AdminArgument.LIMIT).orElse(Long.MAX_VALUE))
                 .toList();

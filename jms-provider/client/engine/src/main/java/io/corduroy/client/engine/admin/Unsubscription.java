@@ -1,7 +1,7 @@
 package io.corduroy.client.engine.admin;
 
 import io.corduroy.client.engine.Completion;
-import io.corduroy.client.engine.admin.Attempt.Step;
+import io.corduroy.client.engine.admin.AtomicAttempt.Step;
 import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
@@ -16,21 +16,24 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * Deletes a durable subscription on all its shares, for a partition that has received an {@code Unsubscribe} frame.
+ * Deletes a durable subscription on all its stream partitions, for a partition that has received an {@code Unsubscribe}
+ * frame.
  *
  * @param asker that partition
- * @param ticket by which the asker checks that its client still waits; empty if the subscription is deleted for being idle
+ * @param ticket by which the asker checks that its client still waits; empty if the subscription is deleted for being
+ *     idle
  */
-record Unsubscription(Steps steps, AdminRequest request, int asker, String ticket) {
+record Unsubscription(AdminSteps steps, AdminRequest request, int asker, String ticket) {
     private static final Set<ErrorCode> MISSING = Set.of(ErrorCode.DESTINATION_UNKNOWN, ErrorCode.SUBSCRIPTION_UNKNOWN);
 
     /** The search takes no lock, so the partitions that have nothing to do wait for no deletion. */
     void start() {
-        Steps found = new Steps(steps.engine(), Completion.of(rows -> delete(), steps.completion()::onFailed));
+        AdminSteps found =
+                new AdminSteps(steps.engine(), Completion.of(rows -> delete(), steps.completion()::onFailed));
         order(found, false, attempt -> attempt.steps().statHome(topic(), info -> requireFirst(attempt.steps(), info)));
     }
 
-    private void requireFirst(Steps search, DestinationInfo topic) {
+    private void requireFirst(AdminSteps search, DestinationInfo topic) {
         if (!topic.layout().partitions().contains(asker)) {
             refuseAsStray(search);
             return;
@@ -38,19 +41,20 @@ record Unsubscription(Steps steps, AdminRequest request, int asker, String ticke
         Map<String, String> arguments = new LinkedHashMap<>(request.arguments());
         arguments.remove(AdminArgument.IF_IDLE.key());
         arguments.remove(AdminArgument.WITH_MESSAGES.key());
-        Steps.inTurn(
-                topic.shares().iterator(),
-                (share, next) ->
-                        search.askEach(List.of(share), AdminVerb.SUBSCRIPTION_STAT, arguments, MISSING, rows -> {
+        AdminSteps.inTurn(
+                topic.queuePartitions().iterator(),
+                (queuePartition, next) -> search.askEach(
+                        List.of(queuePartition), AdminVerb.SUBSCRIPTION_STAT, arguments, MISSING, rows -> {
                             if (rows.isEmpty()) {
                                 next.run();
-                            } else if (share.partition() == asker) {
+                            } else if (queuePartition.partition() == asker) {
                                 search.finish(List.of());
                             } else {
                                 search.refuse(
                                         ErrorCode.SUBSCRIPTION_UNKNOWN,
                                         topic(),
-                                        "has the subscription's first partition on log partition " + share.partition());
+                                        "has the subscription's first partition on log partition "
+                                                + queuePartition.partition());
                             }
                         }),
                 () -> refuseAsStray(search));
@@ -62,28 +66,29 @@ record Unsubscription(Steps steps, AdminRequest request, int asker, String ticke
                 true,
                 attempt -> attempt.steps().statHome(topic(), topic -> {
                     if (topic.layout().partitions().contains(asker)) {
-                        attempt.carryOut(List.of(
-                                topic.shares().stream().map(this::stepOn).toList()));
+                        attempt.carryOut(List.of(topic.queuePartitions().stream()
+                                .map(this::stepOn)
+                                .toList()));
                     } else {
                         refuseAsStray(attempt.steps());
                     }
                 }));
     }
 
-    private Step stepOn(Recipient share) {
+    private Step stepOn(Recipient queuePartition) {
         Map<String, String> arguments = new TreeMap<>(request.arguments());
-        if (share.partition() == asker) {
+        if (queuePartition.partition() == asker) {
             arguments.put(OperationCall.TICKET, ticket);
         }
-        return new Step(share, request.verb(), arguments);
+        return new Step(queuePartition, request.verb(), arguments);
     }
 
-    private void order(Steps outcome, boolean exclusive, Consumer<Attempt> work) {
-        new Attempt.Order(outcome, topic(), Attempt.Lock.changeIf(exclusive), work).start();
+    private void order(AdminSteps outcome, boolean exclusive, Consumer<AtomicAttempt> work) {
+        new AtomicAttempt.Order(outcome, topic(), AtomicAttempt.Lock.changeIf(exclusive), work).start();
     }
 
-    /** The asker then deletes only its own shares. */
-    private void refuseAsStray(Steps outcome) {
+    /** The asker then deletes only its own stream partitions. */
+    private void refuseAsStray(AdminSteps outcome) {
         outcome.refuse(ErrorCode.DESTINATION_UNKNOWN, topic(), "cannot record a deletion for partition " + asker);
     }
 

@@ -14,7 +14,7 @@ import java.util.function.Consumer;
  * Waits until the wildcard subscribers of a topic have reached an added partition. A non-durable subscription exists there
  * only once its client has opened it. The wait is limited, so that one subscriber cannot block the topic.
  */
-record WildcardCoverage(Steps steps, AdminOperation.Timer timer, DestinationName topic, int partition) {
+record WildcardCoverage(AdminSteps steps, AdminOperation.Timer timer, DestinationName topic, int partition) {
     private static final Log LOG = Log.of(WildcardCoverage.class);
     private static final int PAUSE_MS = 100;
     private static final int MAX_PAUSES = 200;
@@ -56,7 +56,7 @@ record WildcardCoverage(Steps steps, AdminOperation.Timer timer, DestinationName
                         TopicPattern.of(new DestinationName(topic.kind(), row.getOrDefault(AdminColumn.NAME.key(), "")))
                                 .filter(pattern -> pattern.matches(topic.name()))
                                 .ifPresent(pattern -> counts.put(
-                                        pattern.toString(), ShareRows.number(row, AdminColumn.SUBSCRIPTIONS)));
+                                        pattern.toString(), PartitionedRows.number(row, AdminColumn.SUBSCRIPTIONS)));
                     }
                     then.accept(counts);
                 });

@@ -1,10 +1,10 @@
 package io.corduroy.client.engine.routing;
 
+import io.corduroy.client.engine.AsyncLoop;
 import io.corduroy.client.engine.ClientEngine;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.EngineCalls;
 import io.corduroy.client.engine.Failure;
-import io.corduroy.client.engine.Iteration;
 import io.corduroy.client.engine.admin.AdminClient;
 import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminColumn;
@@ -116,7 +116,7 @@ final class BrokerCatalog {
                 }));
         calls.<List<Integer>>read(
                 ClientEngine::partitions,
-                completion.after(all -> Iteration.forEach(all, search, () -> completion.onDone(found))));
+                completion.after(all -> AsyncLoop.forEach(all, search, () -> completion.onDone(found))));
     }
 
     /** The row of {@code queue stat}, over all partitions. */
@@ -175,7 +175,7 @@ final class BrokerCatalog {
     private void repeating(
             BiConsumer<ClientEngine, Completion<List<Map<String, String>>>> read,
             Completion<List<Map<String, String>>> completion) {
-        Iteration.repeat(again -> calls.callInterruptibly(read, Completion.of(completion::onDone, failure -> {
+        AsyncLoop.repeat(again -> calls.callInterruptibly(read, Completion.of(completion::onDone, failure -> {
             if (failure.kind() == Failure.Kind.OUTCOME_UNKNOWN) {
                 again.run();
             } else {

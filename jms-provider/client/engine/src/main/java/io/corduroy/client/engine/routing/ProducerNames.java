@@ -2,9 +2,9 @@ package io.corduroy.client.engine.routing;
 
 import static io.corduroy.client.engine.routing.NameProblems.checking;
 
+import io.corduroy.client.engine.AsyncLoop;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
-import io.corduroy.client.engine.Iteration;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationName.Kind;
 import io.corduroy.protocol.ErrorCode;
@@ -70,7 +70,7 @@ record ProducerNames(BrokerCatalog catalog, LiteralNames literals, QualifiedName
                             + " skip a repeated JMSMessageID in such a consumer");
         }
 
-        Iteration.forEach(
+        AsyncLoop.forEach(
                 name.members(),
                 (member, next) -> bindings.ensureForSend(member, completion, next),
                 () -> completion.onDone(name.members()));

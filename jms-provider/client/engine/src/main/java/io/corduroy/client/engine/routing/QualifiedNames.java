@@ -2,8 +2,8 @@ package io.corduroy.client.engine.routing;
 
 import static io.corduroy.client.engine.routing.NameProblems.checking;
 
+import io.corduroy.client.engine.AsyncLoop;
 import io.corduroy.client.engine.Completion;
-import io.corduroy.client.engine.Iteration;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.SubscriptionSpec;
 import java.util.ArrayList;
@@ -150,7 +150,7 @@ final class QualifiedNames {
                         completion.onDone(Optional.of(candidate));
                     }
                 }));
-        Iteration.forEach(candidates, search, () -> completion.onDone(Optional.empty()));
+        AsyncLoop.forEach(candidates, search, () -> completion.onDone(Optional.empty()));
     }
 
     private static SubscriptionSpec shared(String clientId, String name) {

@@ -2,8 +2,8 @@ package io.corduroy.client.engine.routing;
 
 import static io.corduroy.client.engine.routing.NameProblems.checking;
 
+import io.corduroy.client.engine.AsyncLoop;
 import io.corduroy.client.engine.Completion;
-import io.corduroy.client.engine.Iteration;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSetting;
 import java.util.List;
@@ -72,7 +72,7 @@ final class ServiceNames {
             next.run();
             return;
         }
-        Iteration.forEach(
+        AsyncLoop.forEach(
                 membersOf(name), (member, nextMember) -> checkMember(name, member, failed, nextMember), () -> {
                     checked.add(name, true);
                     next.run();

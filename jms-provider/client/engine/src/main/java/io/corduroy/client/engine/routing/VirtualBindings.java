@@ -1,11 +1,11 @@
 package io.corduroy.client.engine.routing;
 
+import io.corduroy.client.engine.AsyncLoop;
 import io.corduroy.client.engine.ClientEngine;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.ConsumerSpec;
 import io.corduroy.client.engine.EngineCalls;
 import io.corduroy.client.engine.Failure;
-import io.corduroy.client.engine.Iteration;
 import io.corduroy.client.engine.Nothing;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
@@ -63,7 +63,7 @@ record VirtualBindings(EngineCalls calls, BrokerCatalog catalog, IntSupplier ses
         BiConsumer<DestinationName, Runnable> create = (name, next) -> calls.<Integer>callInterruptibly(
                 (engine, reply) -> engine.openDestination(name, true, reply),
                 completion.after(partition -> next.run()));
-        Iteration.forEach(
+        AsyncLoop.forEach(
                 List.of(virtual.topic(), virtual.queue()), create, () -> subscribe(virtual, options, completion));
     }
 
@@ -89,6 +89,6 @@ record VirtualBindings(EngineCalls calls, BrokerCatalog catalog, IntSupplier ses
                 failure -> calls.call(close, completion.after(closed -> completion.onFailed(failure))));
         calls.run(
                 engine -> engine.openSession(sessionId),
-                completion.after(done -> Reopening.run(calls, virtual.topic(), open, closing)));
+                completion.after(done -> ReopenOnDeletion.run(calls, virtual.topic(), open, closing)));
     }
 }

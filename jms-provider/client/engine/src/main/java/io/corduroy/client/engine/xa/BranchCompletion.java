@@ -1,9 +1,9 @@
 package io.corduroy.client.engine.xa;
 
+import io.corduroy.client.engine.AsyncLoop;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.EngineCalls;
 import io.corduroy.client.engine.Failure;
-import io.corduroy.client.engine.Iteration;
 import io.corduroy.client.engine.Nothing;
 import io.corduroy.protocol.BranchId;
 import io.corduroy.protocol.BranchState;
@@ -36,7 +36,7 @@ public final class BranchCompletion {
     }
 
     private final BranchId id;
-    private final List<Work> works = new ArrayList<>();
+    private final List<XaWork> works = new ArrayList<>();
     private State state = State.OPEN;
     private int coordinator;
     private boolean busy;
@@ -63,7 +63,7 @@ public final class BranchCompletion {
             int work,
             Map<Integer, List<LaneRange>> seen,
             Consumer<Map<Integer, List<LaneRange>>> onRolledBack) {
-        works.add(new Work(calls, sessionId, work, seen, onRolledBack));
+        works.add(new XaWork(calls, sessionId, work, seen, onRolledBack));
     }
 
     /** Prepares the branch. It ends if it is read-only or cannot be prepared. */
@@ -83,7 +83,7 @@ public final class BranchCompletion {
 
     /** Rolls the work back but keeps the branch, so that the transaction manager can be told the reason later. */
     public void undoWork(Runnable done) {
-        Iteration.forEach(List.copyOf(works), Work::undo, done);
+        AsyncLoop.forEach(List.copyOf(works), XaWork::undo, done);
     }
 
     private void run(BranchRequests broker, Consumer<XAOutcome> done, Consumer<Step> action) {
@@ -100,7 +100,7 @@ public final class BranchCompletion {
         private final BranchRequests broker;
         private final Consumer<XAOutcome> done;
         /** The work without the empty units. */
-        private final List<Work> parts = new ArrayList<>();
+        private final List<XaWork> parts = new ArrayList<>();
 
         Step(BranchRequests broker, Consumer<XAOutcome> done) {
             this.broker = broker;
@@ -113,7 +113,7 @@ public final class BranchCompletion {
                 return;
             }
             TreeSet<Integer> partitions = new TreeSet<>();
-            Iteration.forEach(
+            AsyncLoop.forEach(
                     works,
                     (work, next) -> work.partitions(Completion.of(
                             found -> {
@@ -134,7 +134,7 @@ public final class BranchCompletion {
             }
             state = State.PREPARED; // from here on, parts may be prepared
             coordinator = partitions.get(0);
-            Work last = parts.get(parts.size() - 1);
+            XaWork last = parts.get(parts.size() - 1);
             if (commit && parts.size() == 1 && partitions.size() == 1) {
                 last.prepare(
                         id, coordinator, true, Completion.of(ok -> endCommitted(XAOutcome.OK), this::onCommitFailed));
@@ -142,7 +142,7 @@ public final class BranchCompletion {
             }
             Completion<Nothing> prepared =
                     Completion.of(commit ? ok -> decide(true) : ok -> respond(XAOutcome.OK), this::undoPrepared);
-            Iteration.forEach(
+            AsyncLoop.forEach(
                     parts.subList(0, parts.size() - 1),
                     (work, next) -> work.prepareInPart(id, coordinator, prepared.after(ok -> next.run())),
                     () -> last.prepare(id, coordinator, false, prepared));
@@ -200,7 +200,7 @@ public final class BranchCompletion {
         private void undoPrepared(Failure why) {
             List<BranchRequests> connections = new ArrayList<>(List.of(broker));
             parts.forEach(work -> connections.add(new BranchRequests(work.calls())));
-            Iteration.forEach(
+            AsyncLoop.forEach(
                     connections,
                     (connection, next) -> connection.decideAt(
                             coordinator,
@@ -222,7 +222,7 @@ public final class BranchCompletion {
         }
 
         private void endCommitted(XAOutcome outcome) {
-            Iteration.forEach(works, (work, next) -> work.onCommitted(coordinator, next), () -> end(outcome));
+            AsyncLoop.forEach(works, (work, next) -> work.onCommitted(coordinator, next), () -> end(outcome));
         }
 
         private void endUndone(XAOutcome outcome) {

@@ -1,10 +1,10 @@
 package io.corduroy.client.engine.xa;
 
+import io.corduroy.client.engine.AsyncLoop;
 import io.corduroy.client.engine.ClientEngine;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.EngineCalls;
 import io.corduroy.client.engine.Failure;
-import io.corduroy.client.engine.Iteration;
 import io.corduroy.protocol.BranchId;
 import io.corduroy.protocol.BranchState;
 import io.corduroy.protocol.frame.ServerFrame.BranchEntry;
@@ -67,7 +67,7 @@ public final class BranchRequests {
     /** Reads the partitions at each step: the leaders contacted so far may have reported added ones that the first node did not know. */
     private <T> void askAll(PartitionRequest<T> request, Completion<List<T>> completion) {
         List<T> responses = new ArrayList<>();
-        Iteration.repeat(next -> calls.read(ClientEngine::partitions, completion.<List<Integer>>after(partitions -> {
+        AsyncLoop.repeat(next -> calls.read(ClientEngine::partitions, completion.<List<Integer>>after(partitions -> {
             int partition = responses.size() + 1;
             if (!partitions.contains(partition)) {
                 completion.onDone(responses);

@@ -19,7 +19,7 @@ import java.util.concurrent.Semaphore;
 public class CallServlet extends HttpServlet {
     private static final long serialVersionUID = 1L;
 
-    private static final long PATIENCE_MS = 120_000;
+    private static final long TIMEOUT_MS = 120_000;
     private static final Semaphore GO = new Semaphore(0);
 
     @Resource(name = "jms/corduroy")
@@ -50,7 +50,7 @@ public class CallServlet extends HttpServlet {
             case "receive" -> {
                 try (JMSContext context = connections.createContext()) {
                     sayThatItCalls(response);
-                    context.createConsumer(context.createQueue("nothing comes")).receive(PATIENCE_MS);
+                    context.createConsumer(context.createQueue("nothing comes")).receive(TIMEOUT_MS);
                 }
             }
             case "commit" -> {
