@@ -103,7 +103,7 @@ public interface PartitionShell {
         return Optional.empty();
     }
 
-    /** The cluster level of a partition without replicas; see {@link Replication#level} for the others. */
+    /** The cluster level of a partition without replicas; see {@link ReplicationStatus#level} for the others. */
     default int standaloneLevel() {
         return ClusterLevel.NEWEST;
     }
