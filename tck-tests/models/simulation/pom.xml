@@ -53,6 +53,12 @@
             <groupId>io.corduroy</groupId>
             <artifactId>corduroy-stomp</artifactId>
         </dependency>
+        <dependency>
+            <groupId>io.corduroy</groupId>
+            <artifactId>corduroy-log-engine</artifactId>
+            <version>${project.version}</version>
+            <type>test-jar</type>
+        </dependency>
     </dependencies>
 
     <build>

@@ -1,7 +1,7 @@
 /**
  * A simulated disk that loses unsynced writes, tears pages, fills up and fails on request.
  *
- * <p>Internal; not a supported API.
+ * <p>The tests of other modules, and the simulator, get it from this module's test jar.
  */
 @NullMarked
 package io.corduroy.log.sim;
