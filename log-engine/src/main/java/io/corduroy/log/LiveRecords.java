@@ -3,7 +3,7 @@ package io.corduroy.log;
 import java.util.List;
 
 /** Tracks how far the owner has applied the log, and counts each segment's live records. Used on the owner's thread. */
-final class LiveRecords {
+public final class LiveRecords {
     private final SegmentTable segments;
     private final LogTail tail;
     private final FlushQueue flushes;
@@ -66,12 +66,27 @@ final class LiveRecords {
         cache.trimTail(Math.min(evictsUnapplied ? Long.MAX_VALUE : appliedPosition, flushes.writtenPosition()));
     }
 
-    void add(long batchPosition, int count) {
+    /**
+     * Counts one record of the batch as live. Its segment remains until the matching {@link #remove}.
+     *
+     * @throws DeletedPositionException if the segment was deleted
+     */
+    public void add(long batchPosition) {
+        add(batchPosition, 1);
+    }
+
+    /** The same for several records. */
+    public void add(long batchPosition, int count) {
         segments.get(batchPosition).live += count;
     }
 
-    /** See {@link PartitionLog#removeLive(long, long, long)}. */
-    boolean remove(long lowestPosition, long highestPosition, long count) {
+    /** Releases one live record of the batch. */
+    public void remove(long batchPosition) {
+        remove(batchPosition, batchPosition, 1);
+    }
+
+    /** Releases so many records between two batches at once; returns false, and releases none, unless one segment has both. */
+    public boolean remove(long lowestPosition, long highestPosition, long count) {
         Segment segment =
                 lowestPosition == highestPosition ? segments.get(lowestPosition) : segments.find(lowestPosition);
         if (segment == null || highestPosition >= segment.end) {

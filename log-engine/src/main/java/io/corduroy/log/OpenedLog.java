@@ -91,7 +91,7 @@ public final class OpenedLog {
 
     /**
      * Passes every batch after the checkpoint to the consumer, in order. The consumer applies it and calls
-     * {@link PartitionLog#addLive} and {@link PartitionLog#removeLive}, but not {@link PartitionLog#onApplied}. Blocks
+     * {@link LiveRecords#add} and {@link LiveRecords#remove}, but not {@link PartitionLog#onApplied}. Blocks
      * on the disk.
      */
     public void replay(BatchConsumer consumer) throws IOException {

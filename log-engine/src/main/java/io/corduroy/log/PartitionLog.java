@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * <p>{@link #append} adds a record to the open batch. {@link #takeFlush} seals that batch for writing while the next
  * one fills. {@link #onFlushed} advances {@link #writtenPosition()} and {@link #fsyncedPosition()}; a record is durable
  * once its batch is below the latter. The owner applies the batch, calls {@link #onApplied}, and counts the records it
- * still needs with {@link #addLive} and {@link #removeLive}. A segment without live records is deleted once checkpoints
+ * still needs in {@link #live}. A segment without live records is deleted once checkpoints
  * cover it.
  */
 public final class PartitionLog {
@@ -32,10 +32,8 @@ public final class PartitionLog {
     private final SegmentTable segments;
     private final SegmentSpace space;
     private final FlushQueue flushes;
-    private final BatchCache cache;
-    private final BatchCache decoded;
     private final CheckpointTracker checkpoints;
-    private final SegmentReads reads;
+    private final LogReader reader;
     private final Checkpointer checkpointer;
     private final SegmentMaintenance maintenance;
     private final KeptEntries kept;
@@ -56,15 +54,14 @@ public final class PartitionLog {
         segments = recovered.segments();
         space = recovered.space();
         flushes = new FlushQueue(storage, space, recovered.endPosition());
-        cache = new BatchCache(config.tailCacheBytes(), config.readCacheBytes());
-        decoded = new BatchCache(0, config.decodedCacheBytes());
+        BatchCache cache = new BatchCache(config.tailCacheBytes(), config.readCacheBytes());
         checkpoints = recovered.checkpoints();
         tail = new LogTail(recovered, storage, config, flushes, cache);
         live = new LiveRecords(recovered, tail, flushes, cache);
-        reads = new SegmentReads(segments, flushes, config.tuning());
         checkpointer = new Checkpointer(storage, config, segments, flushes, checkpoints, copies, kept);
+        reader = new LogReader(config, segments, flushes, cache, tail, live, checkpointer);
         maintenance =
-                new SegmentMaintenance(storage, config, segments, space, flushes, checkpoints, copies, reads, cache);
+                new SegmentMaintenance(storage, config, segments, space, flushes, checkpoints, copies, reader, cache);
         cutMarker = recovered.marker().orElse(null);
         openedEnd = recovered.endPosition();
     }
@@ -244,7 +241,7 @@ public final class PartitionLog {
             throw new IllegalArgumentException("cannot truncate to " + position + ": applied up to "
                     + live.appliedPosition() + ", ends at " + tail.sealedEnd());
         }
-        reads.onTruncated();
+        reader.onTruncated();
         tail.truncate(position, epoch);
     }
 
@@ -337,8 +334,8 @@ public final class PartitionLog {
     }
 
     public void onFlushed(FlushTask.Result result) {
-        flushes.onFlushed(result, reads::onCreated);
-        reads.closeSurplus(checkpointer.isWriting());
+        flushes.onFlushed(result, reader::onCreated);
+        reader.closeSurplus();
         live.trimTail();
     }
 
@@ -375,47 +372,9 @@ public final class PartitionLog {
 
     // Reading
 
-    /**
-     * The cached batch at a position, or null if it must be {@link #read} from disk. A sealed batch stays cached at
-     * least until it is both written and applied.
-     */
-    public @Nullable RecordBatch cached(long batchPosition) {
-        return cache.get(batchPosition);
-    }
-
-    /** The reader of a batch will not return to it, so the cache keeps it only briefly. */
-    public void pass(long batchPosition) {
-        cache.pass(batchPosition);
-    }
-
-    /** Whether a batch is cached. Does not affect the eviction order. */
-    public boolean isCached(long batchPosition) {
-        return cache.has(batchPosition);
-    }
-
-    /** As {@link #cached}, for a caller that only looks ahead. */
-    public @Nullable RecordBatch peek(long batchPosition) {
-        return cache.peek(batchPosition);
-    }
-
-    /** The result of {@link #decode} for a batch; null if it is not cached. */
-    public @Nullable RecordBatch decoded(long batchPosition) {
-        return decoded.get(batchPosition);
-    }
-
-    /** Whether {@link #decoded} has a batch. Does not affect the eviction order. */
-    public boolean isDecoded(long batchPosition) {
-        return decoded.has(batchPosition);
-    }
-
-    /**
-     * A task that decodes batches, to be run like a {@link #read}.
-     *
-     * @param stored applied batches; the first is the requested one
-     * @throws DeletedPositionException if the first was deleted
-     */
-    public ReadTask decode(List<RecordBatch> stored, BatchDecoder decoder) {
-        return reads.begin(stored, decoder);
+    /** Reads sealed batches from the cache, or makes tasks that read them from the disk. */
+    public LogReader reader() {
+        return reader;
     }
 
     /** Seals the open batch, so that it can be read, replicated and applied before it is written. */
@@ -424,81 +383,14 @@ public final class PartitionLog {
         tail.seal();
     }
 
-    /** Position after the last sealed batch. Batches below it are available from {@link #cached} or {@link #read}. */
+    /** Position after the last sealed batch. Batches below it are available from the {@link #reader}. */
     public long sealedPosition() {
         return tail.sealedEnd();
-    }
-
-    /**
-     * A task that reads the batch at a position and those that follow it in the same segment.
-     *
-     * @param batchPosition position of a batch below {@link #writtenPosition()}
-     * @param readAheadBytes how far to read on; the batch itself is always read whole
-     * @throws DeletedPositionException if the position was deleted
-     * @throws IllegalArgumentException if nothing is written there yet
-     */
-    public ReadTask read(long batchPosition, int readAheadBytes) {
-        return reads.begin(batchPosition, readAheadBytes);
-    }
-
-    /** As {@link #read(long, int)}, for a caller that knows about how many bytes those batches have. A wrong number costs only time. */
-    public ReadTask read(long batchPosition, int readAheadBytes, int expectedBytes) {
-        return new ReadTask(reads.begin(batchPosition, readAheadBytes), expectedBytes);
-    }
-
-    /**
-     * As {@link #read(long, int)} for the first of some batches. The task also reads the others that are in its segment, and what
-     * lies between those that are close together.
-     */
-    public ReadTask read(WantedBatches wanted) {
-        return new ReadTask(reads.begin(wanted.position(0), 0), wanted);
-    }
-
-    /**
-     * A task that passes written batches on, to be run like a {@link #read}. It stops before a batch that is in another segment,
-     * is longer than expected or is damaged. A {@link #read} of that batch reports the damage.
-     */
-    public ReadTask transfer(BatchTransfer to) {
-        return new ReadTask(reads.begin(to.nextPosition(), config.alignmentBytes()), to);
-    }
-
-    public void onRead(ReadTask.Result result) {
-        reads.end(result.task(), checkpointer.isWriting());
-        if (reads.isCurrent(result.task())) {
-            (result.task().decodes() ? decoded : cache).addRead(result.batches());
-        }
     }
 
     /** Frees the space that a log's directory keeps for a checkpoint. The log takes it back when there is room. */
     public static void releaseReserve(Storage directory) throws IOException {
         new CheckpointReserve(directory, 0).release();
-    }
-
-    /** Whether everything from a position up to {@link #sealedPosition()} still exists. */
-    public boolean hasAllFrom(long position) {
-        return segments.hasAll(position, tail.sealedEnd());
-    }
-
-    /**
-     * A task that reads any range below {@link #writtenPosition()} or {@link #appliedPosition()}.
-     *
-     * @throws DeletedPositionException if a part of it was deleted
-     */
-    public RangeRead readRange(long position, int lengthBytes) {
-        return reads.beginRange(position, lengthBytes, unwritten());
-    }
-
-    private UnwrittenBatches unwritten() {
-        return UnwrittenBatches.of(cache, writtenPosition(), appliedPosition());
-    }
-
-    public void onRangeRead(RangeRead task) {
-        task.parts.forEach(this::onReadFailed); // nothing to cache
-    }
-
-    /** Ends a read that failed or was never run. */
-    public void onReadFailed(ReadTask task) {
-        reads.end(task, checkpointer.isWriting());
     }
 
     // Live records
@@ -528,28 +420,9 @@ public final class PartitionLog {
         return live.appliedEpoch();
     }
 
-    /**
-     * Counts one record of the batch as live. Its segment remains until the matching {@link #removeLive}.
-     *
-     * @throws DeletedPositionException if the segment was deleted
-     */
-    public void addLive(long batchPosition) {
-        live.add(batchPosition, 1);
-    }
-
-    /** The same for several records. */
-    public void addLive(long batchPosition, int count) {
-        live.add(batchPosition, count);
-    }
-
-    /** Releases one live record of the batch. */
-    public void removeLive(long batchPosition) {
-        removeLive(batchPosition, batchPosition, 1);
-    }
-
-    /** Releases so many records between two batches at once; returns false, and releases none, unless one segment has both. */
-    public boolean removeLive(long lowestPosition, long highestPosition, long count) {
-        return live.remove(lowestPosition, highestPosition, count);
+    /** Counts the records that the owner still needs. */
+    public LiveRecords live() {
+        return live;
     }
 
     /** All segments, oldest first. */
@@ -567,6 +440,11 @@ public final class PartitionLog {
 
     // Space
 
+    /** The spare segments, and whether the disk is full. */
+    public SegmentSpace space() {
+        return space;
+    }
+
     /**
      * Whether new work may be appended. {@link Admission#OPEN} guarantees room for the longest record, and for short
      * records up to the smaller of {@link LogConfig#reserveBytes()} and half a segment. Check it before each unit of
@@ -579,26 +457,6 @@ public final class PartitionLog {
     /** The prepared space above the reserve; negative if the reserve is in use. */
     public long usableBytes() {
         return tail.usableBytes();
-    }
-
-    /** Whether {@link Admission#RESERVE_ONLY} is due to a lack of space, and not to another I/O error. */
-    public boolean isOutOfSpace() {
-        return space.isOutOfSpace();
-    }
-
-    /** Says whether another log on the same disk is out of space. This one then keeps no segments for reuse. */
-    public void setSpaceWantedElsewhere(boolean wanted) {
-        space.setWantedElsewhere(wanted);
-    }
-
-    /** Says whether little of the disk is free. The log then keeps no segments for reuse either. */
-    public void setSpaceScarce(boolean scarce) {
-        space.setScarce(scarce);
-    }
-
-    /** Whether this log, or another one on the same disk, is out of space. */
-    public boolean isShortOfSpace() {
-        return space.isShort();
     }
 
     /** {@link #preparedBytes()} plus the unused reserve segments. */
@@ -615,6 +473,8 @@ public final class PartitionLog {
     public long preparedBytes() {
         return tail.remainingBytes() + space.spareBytes();
     }
+
+    // Checkpoints and maintenance
 
     /**
      * Returns a task that checkpoints the applied state, or null while another checkpoint or a truncation is pending. A
@@ -724,7 +584,7 @@ public final class PartitionLog {
         if (config.isTransient()) {
             throw new IllegalStateException("the log in " + storage.location() + " is transient and cannot be copied");
         }
-        return copies.take(segments, checkpoints, live.appliedPosition(), unwritten());
+        return copies.take(segments, checkpoints, live.appliedPosition(), reader.unwritten());
     }
 
     /** Releases a finished or abandoned copy. */

@@ -6,7 +6,7 @@ import java.util.List;
 
 /**
  * Reads a range of the log as it is stored, across segments and without regard to batches. The receiver verifies it with
- * a {@link BatchAssembler}. Immutable. Run it on a reader thread, then call {@link PartitionLog#onRangeRead} on the
+ * a {@link BatchAssembler}. Immutable. Run it on a reader thread, then call {@link LogReader#onRangeRead} on the
  * owner's thread, whatever the outcome.
  */
 public final class RangeRead {

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads consecutive or selected batches from one segment, or transfers or decodes batches. Immutable. Run it on a reader thread and pass the outcome to
- * {@link PartitionLog#onRead} or {@link PartitionLog#onReadFailed} on the owner's thread. The segment is not deleted
+ * {@link LogReader#onRead} or {@link LogReader#onReadFailed} on the owner's thread. The segment is not deleted
  * until then.
  */
 public final class ReadTask {
@@ -141,12 +141,12 @@ public final class ReadTask {
         return position;
     }
 
-    /** Whether it comes from {@link PartitionLog#decode}, so that its result has decoded batches. */
+    /** Whether it comes from {@link LogReader#decode}, so that its result has decoded batches. */
     public boolean decodes() {
         return decoder != null;
     }
 
-    /** Whether it comes from {@link PartitionLog#transfer}, so that its result has no batches. */
+    /** Whether it comes from {@link LogReader#transfer}, so that its result has no batches. */
     public boolean transfers() {
         return transfer != null;
     }

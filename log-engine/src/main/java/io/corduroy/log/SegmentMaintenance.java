@@ -19,7 +19,7 @@ final class SegmentMaintenance {
     private final FlushQueue flushes;
     private final CheckpointTracker checkpoints;
     private final CopyRegistry copies;
-    private final SegmentReads reads;
+    private final LogReader reads;
     private final BatchCache cache;
     private @Nullable MaintenanceTask maintenance;
 
@@ -34,7 +34,7 @@ final class SegmentMaintenance {
             FlushQueue flushes,
             CheckpointTracker checkpoints,
             CopyRegistry copies,
-            SegmentReads reads,
+            LogReader reads,
             BatchCache cache) {
         this.storage = storage;
         this.config = config;

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * Tracks the spare segments and whether the disk was full at the last preallocation. Reserve segments are small spares
  * that are taken only when there is no other; the disk counts as full until they are replaced (decisions/0002).
  */
-final class SegmentSpace {
+public final class SegmentSpace {
     private final LogConfig config;
     private final Deque<MaintenanceTask.Spare> spares = new ArrayDeque<>();
     private final Deque<MaintenanceTask.Spare> reserve = new ArrayDeque<>();
@@ -151,16 +151,18 @@ final class SegmentSpace {
                 .count();
     }
 
-    void setWantedElsewhere(boolean wanted) {
+    /** Says whether another log on the same disk is out of space. This one then keeps no segments for reuse. */
+    public void setWantedElsewhere(boolean wanted) {
         wantedElsewhere = wanted;
     }
 
-    void setScarce(boolean value) {
+    /** Says whether little of the disk is free. The log then keeps no segments for reuse either. */
+    public void setScarce(boolean value) {
         scarce = value;
     }
 
     /** Whether this log or another one on its disk is out of space. */
-    boolean isShort() {
+    public boolean isShort() {
         return wantedElsewhere || isOutOfSpace();
     }
 
@@ -168,7 +170,8 @@ final class SegmentSpace {
         return diskFull;
     }
 
-    boolean isOutOfSpace() {
+    /** Whether {@link Admission#RESERVE_ONLY} is due to a lack of space, and not to another I/O error. */
+    public boolean isOutOfSpace() {
         return diskFull && outOfSpace;
     }
 

@@ -12,7 +12,7 @@
  *   <li>Batch format: {@code RecordBatch}, {@code BatchFormat}, {@code EndMark}, {@code BadBatch}.
  *   <li>Appending: {@code LogTail}, {@code OpenBatch}, {@code BatchBuffer}, {@code Admission}, {@code Durability}.
  *   <li>Flushing: {@code FlushQueue}, {@code FlushTask}, {@code SegmentWriter}, {@code SparseSegment}, {@code Truncation}.
- *   <li>Reading: {@code SegmentReads}, {@code ReadTask}, {@code BatchTransfer}, {@code ReadHandles}, {@code SegmentScanner}, {@code BatchCache}.
+ *   <li>Reading: {@code LogReader}, {@code ReadTask}, {@code BatchTransfer}, {@code ReadHandles}, {@code SegmentScanner}, {@code BatchCache}.
  *   <li>Segments: {@code SegmentTable}, {@code Segment}, {@code SegmentFile}, {@code SegmentInfo}, {@code FileNames}.
  *   <li>Deletion and preallocation: {@code LiveRecords}, {@code SegmentMaintenance}, {@code MaintenanceTask},
  *       {@code SegmentSpace}, {@code IncrementalFsync}.

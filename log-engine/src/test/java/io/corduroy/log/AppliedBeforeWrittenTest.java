@@ -43,7 +43,7 @@ class AppliedBeforeWrittenTest {
             String text = texts.size() + "x".repeat(400);
             log.append(0, Driver.bytes(text), Durability.WRITTEN);
             log.sealForRead();
-            log.addLive(log.appendPosition());
+            log.live().add(log.appendPosition());
             log.onApplied(log.sealedPosition());
             texts.add(text);
             positions.add(log.appendPosition());
@@ -63,13 +63,14 @@ class AppliedBeforeWrittenTest {
         List<String> found = new ArrayList<>();
 
         for (long at = 0; at < log.appliedPosition(); at += rangeBytes) {
-            RangeRead task = log.readRange(at, (int) Math.min(rangeBytes, log.appliedPosition() - at));
+            RangeRead task = log.reader().readRange(at, (int) Math.min(rangeBytes, log.appliedPosition() - at));
             assembler.add(task.run()).forEach(batch -> found.addAll(Driver.texts(batch)));
-            log.onRangeRead(task);
+            log.reader().onRangeRead(task);
         }
 
         assertThat(found).isEqualTo(texts);
-        assertThatThrownBy(() -> log.readRange(log.appliedPosition(), 1)).isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> log.reader().readRange(log.appliedPosition(), 1))
+                .isInstanceOf(IllegalArgumentException.class);
     }
 
     @ParameterizedTest

@@ -69,13 +69,13 @@ final class Driver {
     }
 
     static RecordBatch read(PartitionLog log, long position) throws IOException {
-        ReadTask task = log.read(position, 1);
+        ReadTask task = log.reader().read(position, 1);
         try {
             ReadTask.Result result = task.run();
-            log.onRead(result);
+            log.reader().onRead(result);
             return result.batches().get(0);
         } catch (IOException e) {
-            log.onReadFailed(task);
+            log.reader().onReadFailed(task);
             throw e;
         }
     }

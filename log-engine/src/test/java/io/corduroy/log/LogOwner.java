@@ -157,19 +157,19 @@ final class LogOwner {
     }
 
     private RecordBatch batch(long position) throws IOException {
-        RecordBatch cached = log().cached(position);
+        RecordBatch cached = log().reader().cached(position);
         if (cached != null) {
             return cached;
         }
-        ReadTask task = log().read(position, random.nextInt(4096));
+        ReadTask task = log().reader().read(position, random.nextInt(4096));
         ReadTask.Result result;
         try {
             result = task.run();
         } catch (IOException | RuntimeException e) {
-            log().onReadFailed(task);
+            log().reader().onReadFailed(task);
             throw e;
         }
-        log().onRead(result);
+        log().reader().onRead(result);
         return result.batches().get(0);
     }
 
@@ -264,11 +264,11 @@ final class LogOwner {
     private void applyBatch(PartitionLog target, byte kind, long number, Address address) {
         Address old = kind == PUT ? null : live.remove(number);
         if (old != null) {
-            target.removeLive(old.position);
+            target.live().remove(old.position);
         }
         if (kind == PUT || (kind == MOVE && old != null)) {
             live.put(number, address);
-            target.addLive(address.position);
+            target.live().add(address.position);
         }
     }
 

@@ -74,7 +74,7 @@ class PartitionLogFilesTest {
                 log.append(i, bytes("x".repeat(1000)), Durability.WRITTEN);
                 positions.add(log.appendPosition());
                 log.sealForRead();
-                flush(log, () -> log.addLive(log.appendPosition()));
+                flush(log, () -> log.live().add(log.appendPosition()));
             }
             // A file that still needs an fsync stays open.
             log.onFlushed(Objects.requireNonNull(log.takeFsyncFlush()).run());
@@ -144,8 +144,8 @@ class PartitionLogFilesTest {
     }
 
     private static RecordBatch read(PartitionLog log, long position) throws IOException {
-        ReadTask.Result result = log.read(position, 4096).run();
-        log.onRead(result);
+        ReadTask.Result result = log.reader().read(position, 4096).run();
+        log.reader().onRead(result);
         return result.batches().get(0);
     }
 

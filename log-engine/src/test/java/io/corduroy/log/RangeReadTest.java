@@ -37,9 +37,9 @@ class RangeReadTest {
     }
 
     private ByteBuffer read(long position, int lengthBytes) throws IOException {
-        RangeRead task = source.readRange(position, lengthBytes);
+        RangeRead task = source.reader().readRange(position, lengthBytes);
         ByteBuffer bytes = task.run();
-        source.onRangeRead(task);
+        source.reader().onRangeRead(task);
         return bytes;
     }
 
@@ -88,15 +88,16 @@ class RangeReadTest {
     void segmentsStayForAMirrorAndForAReadInProgress() throws Exception {
         long third = source.segments().get(2).basePosition();
         source.keepForMirror(third);
-        RangeRead reading = source.readRange(0, 10);
+        RangeRead reading = source.reader().readRange(0, 10);
 
         deleteWhatIsDead();
 
-        assertThat(source.hasAllFrom(third)).isTrue();
-        assertThat(source.hasAllFrom(0)).isFalse();
+        assertThat(source.reader().hasAllFrom(third)).isTrue();
+        assertThat(source.reader().hasAllFrom(0)).isFalse();
         assertThat(reading.run().remaining()).isEqualTo(10);
-        assertThatThrownBy(() -> source.readRange(0, (int) third)).isInstanceOf(DeletedPositionException.class);
-        source.onRangeRead(reading);
+        assertThatThrownBy(() -> source.reader().readRange(0, (int) third))
+                .isInstanceOf(DeletedPositionException.class);
+        source.reader().onRangeRead(reading);
         source.keepForMirror(Long.MAX_VALUE);
         Driver.maintain(source, 0);
         assertThat(source.segments()).hasSize(1);
@@ -114,7 +115,7 @@ class RangeReadTest {
             copy.appendCopy(batch);
             copy.onFlushed(Driver.takeFlush(copy).run());
         }
-        assertThat(copy.isCached(0)).isFalse();
+        assertThat(copy.reader().isCached(0)).isFalse();
         long cut = batches.get(4).endPosition();
         String first = disk.files().stream()
                 .filter(name -> name.endsWith(".log"))

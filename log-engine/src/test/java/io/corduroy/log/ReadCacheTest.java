@@ -37,11 +37,11 @@ class ReadCacheTest {
     @Test
     void keepsTheBatchThatWasAskedForWhateverTheReadAheadBrings() throws IOException {
         PartitionLog log = logWithCache(0);
-        assertThat(log.cached(0)).isNull();
+        assertThat(log.reader().cached(0)).isNull();
 
-        log.onRead(log.read(0, 32 << 10).run());
+        log.reader().onRead(log.reader().read(0, 32 << 10).run());
 
-        assertThat(log.cached(0)).isNotNull();
+        assertThat(log.reader().cached(0)).isNotNull();
     }
 
     @Test
@@ -51,7 +51,7 @@ class ReadCacheTest {
         Driver.store(log, large);
         AtomicLong reserved = new AtomicLong();
 
-        ReadTask.Result result = log.read(0, 1).run(reserved::addAndGet);
+        ReadTask.Result result = log.reader().read(0, 1).run(reserved::addAndGet);
 
         assertThat(Driver.texts(result.batches().get(0))).containsExactly(large);
         assertThat(reserved.get()).isBetween(900_000L, 2_000_000L);
@@ -64,8 +64,10 @@ class ReadCacheTest {
         PartitionLog log = Driver.open(disk.storage(), LogConfig.durable());
         long[] wanted = storeAndPick(log);
 
-        List<RecordBatch> read =
-                log.read(new WantedBatches(wanted, estimate, estimate)).run().batches();
+        List<RecordBatch> read = log.reader()
+                .read(new WantedBatches(wanted, estimate, estimate))
+                .run()
+                .batches();
 
         assertThat(read.stream().map(RecordBatch::position))
                 .contains(wanted[0], wanted[1], wanted[2])
@@ -86,10 +88,10 @@ class ReadCacheTest {
         disk.flipBit(segment, 8 * (wanted[1] + 100));
 
         List<RecordBatch> read =
-                log.read(new WantedBatches(wanted, 150, 150)).run().batches();
+                log.reader().read(new WantedBatches(wanted, 150, 150)).run().batches();
 
         assertThat(read.stream().map(RecordBatch::position)).containsExactly(wanted[0], wanted[2]);
-        assertThatThrownBy(log.read(new WantedBatches(new long[] {wanted[1], wanted[2]}, 150, 150))::run)
+        assertThatThrownBy(log.reader().read(new WantedBatches(new long[] {wanted[1], wanted[2]}, 150, 150))::run)
                 .isInstanceOf(CorruptLogException.class);
     }
 
@@ -108,43 +110,45 @@ class ReadCacheTest {
     @Test
     void anotherReadDoesNotEvictABatchBeforeItIsUsed() throws IOException {
         PartitionLog log = logWithCache(16 << 10);
-        ReadTask.Result first = log.read(0, 4 << 10).run();
+        ReadTask.Result first = log.reader().read(0, 4 << 10).run();
         long further = first.batches().get(first.batches().size() - 1).endPosition();
 
-        log.onRead(first);
-        log.onRead(log.read(further, 32 << 10).run());
+        log.reader().onRead(first);
+        log.reader().onRead(log.reader().read(further, 32 << 10).run());
 
-        assertThat(log.cached(0)).isNotNull();
-        assertThat(log.cached(further)).isNotNull();
+        assertThat(log.reader().cached(0)).isNotNull();
+        assertThat(log.reader().cached(further)).isNotNull();
     }
 
     @Test
     void keepsLittleOfWhatAReaderWithGapsHasPassed() throws IOException {
         PartitionLog log = logWithCache(64 << 10);
-        ReadTask.Result read = log.read(0, 32 << 10).run();
-        log.onRead(read);
+        ReadTask.Result read = log.reader().read(0, 32 << 10).run();
+        log.reader().onRead(read);
 
         for (int i = 0; i < read.batches().size(); i += 2) {
-            assertThat(log.cached(read.batches().get(i).position())).isNotNull();
-            log.pass(read.batches().get(i).position());
+            assertThat(log.reader().cached(read.batches().get(i).position())).isNotNull();
+            log.reader().pass(read.batches().get(i).position());
         }
 
-        assertThat(log.isCached(0)).isFalse();
-        assertThat(log.isCached(read.batches().get(1).position())).isTrue();
+        assertThat(log.reader().isCached(0)).isFalse();
+        assertThat(log.reader().isCached(read.batches().get(1).position())).isTrue();
     }
 
     @Test
     void keepsLittleOfWhatWasGoneThroughInSequence() throws IOException {
         PartitionLog log = logWithCache(64 << 10);
-        log.onRead(log.read(0, 32 << 10).run());
+        log.reader().onRead(log.reader().read(0, 32 << 10).run());
 
         long last = 0;
-        for (RecordBatch next = log.cached(0); next != null; next = log.cached(next.endPosition())) {
+        for (RecordBatch next = log.reader().cached(0);
+                next != null;
+                next = log.reader().cached(next.endPosition())) {
             last = next.position();
         }
 
         assertThat(last).isGreaterThan(30 << 10);
-        assertThat(log.isCached(last)).isTrue();
-        assertThat(log.isCached(0)).isFalse();
+        assertThat(log.reader().isCached(last)).isTrue();
+        assertThat(log.reader().isCached(0)).isFalse();
     }
 }

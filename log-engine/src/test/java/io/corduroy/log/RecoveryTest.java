@@ -222,7 +222,7 @@ class RecoveryTest {
 
     @Test
     void refusesToStartWithoutALiveSegment() throws IOException {
-        log.addLive(Driver.store(log, "kept"));
+        log.live().add(Driver.store(log, "kept"));
         for (int i = 0; i < 10; i++) {
             Driver.store(log, "x".repeat(200));
             Driver.maintain(log, 0);

@@ -186,7 +186,7 @@ class ReplicaLogPropertyTest {
             if (batch.position() == log().appliedPosition()
                     && batch.endPosition() <= log().fsyncedPosition()
                     && random.nextInt(3) > 0) {
-                RecordBatch cached = log().cached(batch.position());
+                RecordBatch cached = log().reader().cached(batch.position());
                 RecordBatch read = cached != null ? cached : Driver.read(log(), batch.position());
                 assertThat(text(read)).isEqualTo(text(batch));
                 log().onApplied(read);

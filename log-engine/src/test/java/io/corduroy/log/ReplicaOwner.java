@@ -102,7 +102,7 @@ final class ReplicaOwner {
         log.sealForRead();
         long position = batches.isEmpty() ? 0 : batches.lastEntry().getValue().endPosition();
         while (position < log.sealedPosition()) {
-            RecordBatch batch = log.cached(position);
+            RecordBatch batch = log.reader().cached(position);
             if (batch == null) {
                 throw new IllegalStateException("what is not applied has to be in memory");
             }
@@ -126,7 +126,7 @@ final class ReplicaOwner {
             if (batch.endPosition() <= log.writtenPosition() && random.nextInt(4) > 0) {
                 log.onApplied(batch);
                 if (random.nextInt(8) == 0) {
-                    log.addLive(batch.position());
+                    log.live().add(batch.position());
                     live.put(batch.position(), text(batch));
                 }
             } else {
@@ -137,7 +137,7 @@ final class ReplicaOwner {
 
     private void forget() {
         if (!live.isEmpty() && (live.size() > 5 || random.nextBoolean())) {
-            log.removeLive(live.pollFirstEntry().getKey());
+            log.live().remove(live.pollFirstEntry().getKey());
         }
     }
 

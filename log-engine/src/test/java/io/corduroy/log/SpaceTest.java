@@ -41,30 +41,30 @@ class SpaceTest {
         Driver.maintain(log, 0);
 
         assertThat(log.segments()).hasSize(1);
-        assertThatThrownBy(() -> log.read(0, 100))
+        assertThatThrownBy(() -> log.reader().read(0, 100))
                 .isInstanceOf(DeletedPositionException.class)
                 .hasMessageContaining("position 0");
-        assertThatThrownBy(() -> log.addLive(0)).isInstanceOf(DeletedPositionException.class);
-        assertThat(log.cached(0)).isNull();
+        assertThatThrownBy(() -> log.live().add(0)).isInstanceOf(DeletedPositionException.class);
+        assertThat(log.reader().cached(0)).isNull();
     }
 
     @Test
     void keepsASegmentForOneLiveRecordAndForAPendingRead() throws IOException {
         fillSegments(3);
-        log.addLive(0);
+        log.live().add(0);
         Driver.checkpoint(log);
         Driver.checkpoint(log);
         Driver.maintain(log, 0);
         assertThat(log.segments().get(0).liveRecords()).isEqualTo(1);
 
-        ReadTask read = log.read(0, 100);
-        log.removeLive(0);
+        ReadTask read = log.reader().read(0, 100);
+        log.live().remove(0);
         Driver.checkpoint(log);
         Driver.checkpoint(log);
         Driver.maintain(log, 0);
         assertThat(log.segments().get(0).basePosition()).isZero();
 
-        log.onRead(read.run());
+        log.reader().onRead(read.run());
         Driver.maintain(log, 0);
         assertThat(log.segments().get(0).basePosition()).isPositive();
     }
@@ -118,25 +118,25 @@ class SpaceTest {
     @Test
     void offersMostlyDeadSegmentsForRelocation() throws IOException {
         fillSegments(3);
-        log.addLive(0);
+        log.live().add(0);
 
         assertThat(log.relocationCandidates())
                 .extracting(SegmentInfo::basePosition)
                 .containsExactly(0L);
         assertThat(log.relocationCandidates().get(0).liveShare()).isLessThan(0.2);
 
-        log.addLive(Driver.store(log, "x".repeat(50))); // moved to the end
-        log.removeLive(0);
+        log.live().add(Driver.store(log, "x".repeat(50))); // moved to the end
+        log.live().remove(0);
         assertThat(log.relocationCandidates()).isEmpty();
     }
 
     @Test
     void refusesMoreDeathsThanLives() throws IOException {
         long position = Driver.store(log, "one");
-        log.addLive(position);
-        log.removeLive(position);
+        log.live().add(position);
+        log.live().remove(position);
 
-        assertThatThrownBy(() -> log.removeLive(position)).isInstanceOf(IllegalStateException.class);
+        assertThatThrownBy(() -> log.live().remove(position)).isInstanceOf(IllegalStateException.class);
     }
 
     private void fillSegments(int count) throws IOException {

@@ -38,7 +38,7 @@ class SparseSegmentTest {
     private void store(PartitionLog log, int count, int bytes) throws IOException {
         for (int i = 0; i < count && log.admission() == Admission.OPEN; i++) {
             String text = confirmed.size() + "x".repeat(bytes);
-            log.addLive(Driver.store(log, text));
+            log.live().add(Driver.store(log, text));
             confirmed.add(text);
             Driver.maintain(log, 0);
         }
@@ -100,7 +100,7 @@ class SparseSegmentTest {
     void keepsNoStandbyWhileSpaceIsScarce() throws IOException {
         PartitionLog log = logInSparseSegment(1);
 
-        log.setSpaceScarce(true);
+        log.space().setScarce(true);
         store(log, 10, BULK_BYTES);
 
         assertThat(hasStandby()).isFalse();

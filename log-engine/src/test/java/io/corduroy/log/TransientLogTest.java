@@ -40,7 +40,7 @@ class TransientLogTest {
         for (int i = 0; i < 1000; i++) {
             live.add(keep(log, "x".repeat(100)));
             if (live.size() > 5) {
-                log.removeLive(live.removeFirst());
+                log.live().remove(live.removeFirst());
             }
             Driver.maintain(log, 0);
         }
@@ -60,13 +60,13 @@ class TransientLogTest {
         int onDisk = 0;
         for (int i = 0; i < 200; i++) {
             long position = live.removeFirst();
-            RecordBatch batch = log.cached(position);
+            RecordBatch batch = log.reader().cached(position);
             if (batch == null) {
                 batch = Driver.read(log, position);
                 onDisk++;
             }
             assertThat(Driver.texts(batch)).containsExactly("message " + i);
-            log.removeLive(position);
+            log.live().remove(position);
             Driver.maintain(log, 0);
         }
 
@@ -98,8 +98,9 @@ class TransientLogTest {
     private static long keep(PartitionLog log, String text) throws IOException {
         long position = Driver.append(log, text);
         log.sealForRead();
-        assertThat(Objects.requireNonNull(log.cached(position)).recordCount()).isEqualTo(1);
-        log.addLive(position);
+        assertThat(Objects.requireNonNull(log.reader().cached(position)).recordCount())
+                .isEqualTo(1);
+        log.live().add(position);
         log.onApplied(log.sealedPosition());
         FlushTask task = log.takeFlush();
         if (task != null) {

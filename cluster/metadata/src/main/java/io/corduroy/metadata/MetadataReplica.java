@@ -355,7 +355,7 @@ public final class MetadataReplica {
         List<MetadataRecord> records = new ArrayList<>();
         long end = Math.min(replica.commitPosition(), log.writtenPosition());
         while (log.appliedPosition() < end) {
-            RecordBatch batch = log.cached(log.appliedPosition());
+            RecordBatch batch = log.reader().cached(log.appliedPosition());
             RecordBatch early = found.remove(log.appliedPosition());
             if (batch == null) { // a batch that replaced a recovered one is always cached
                 batch = early;

@@ -126,7 +126,7 @@ class RecoveredClusterTest {
         @Override
         public void read(ReadTask task) {
             later(() -> {
-                replica.log().onRead(task.run());
+                replica.log().reader().onRead(task.run());
                 replica.onRead(task, nowMs, nowMs * MS);
             });
         }

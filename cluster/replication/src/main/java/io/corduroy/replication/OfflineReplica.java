@@ -68,7 +68,7 @@ public final class OfflineReplica {
         log.append(history.lastTimestampMs(), record, Durability.FSYNCED);
         log.sealForRead();
         history.add(Objects.requireNonNull(
-                log.cached(history.endPosition()), "a newly appended batch is not in the cache"));
+                log.reader().cached(history.endPosition()), "a newly appended batch is not in the cache"));
         for (FlushTask task = log.takeFsyncFlush(); task != null; task = log.takeFsyncFlush()) {
             log.onFlushed(task.run());
         }

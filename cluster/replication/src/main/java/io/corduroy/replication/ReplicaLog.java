@@ -101,7 +101,7 @@ final class ReplicaLog {
 
     /** The position at which the reserve is used up; 0 unless the disk is out of space. */
     long roomEndPosition() {
-        return log.isOutOfSpace() ? Math.max(1, endPosition() + log.roomBytes()) : 0;
+        return log.space().isOutOfSpace() ? Math.max(1, endPosition() + log.roomBytes()) : 0;
     }
 
     private boolean isHeld(RecordBatch batch) {
@@ -140,7 +140,7 @@ final class ReplicaLog {
     /** Adds newly sealed batches to the history. */
     void indexSealedBatches() {
         while (history.endPosition() < log.sealedPosition()) {
-            RecordBatch batch = log.cached(history.endPosition());
+            RecordBatch batch = log.reader().cached(history.endPosition());
             if (batch == null) {
                 throw new IllegalStateException(
                         "a newly appended batch is not in the cache at position " + history.endPosition());
@@ -171,7 +171,7 @@ final class ReplicaLog {
         List<RecordBatch> batches = new ArrayList<>();
         long next = position;
         while (next < endPosition() && next - position < maxBytes) {
-            RecordBatch batch = log.cached(next);
+            RecordBatch batch = log.reader().cached(next);
             if (batch == null) {
                 return batches.isEmpty() ? null : batches;
             }
@@ -190,7 +190,7 @@ final class ReplicaLog {
             return Optional.empty();
         }
         try {
-            return Optional.of(log.read(position, maxBytes));
+            return Optional.of(log.reader().read(position, maxBytes));
         } catch (DeletedPositionException e) {
             return Optional.empty();
         }
@@ -204,7 +204,7 @@ final class ReplicaLog {
      */
     void onFsyncedEverywhere(long position, long copiedTo) {
         log.onFsyncedElsewhere(position);
-        long missed = isFull() || log.isShortOfSpace()
+        long missed = isFull() || log.space().isShort()
                 ? endPosition()
                 : Math.max(position, endPosition() - config.keepBytes());
         log.keepFrom(Math.min(copiedTo, missed));

@@ -32,8 +32,8 @@ record Fingerprint(long high, long low) {
     /** Fields that no decision depends on. */
     private static final Set<String> IDLE = Set.of(
             // What is in memory is on the disk too, or on its way there: it is only found sooner.
-            "io.corduroy.log.PartitionLog.cache",
-            "io.corduroy.log.PartitionLog.decoded",
+            "io.corduroy.log.LogReader.cache",
+            "io.corduroy.log.LogReader.decoded",
             "io.corduroy.log.LiveRecords.cache",
             "io.corduroy.log.LogTail.cache",
             "io.corduroy.log.SegmentMaintenance.cache",
@@ -42,7 +42,7 @@ record Fingerprint(long high, long low) {
             // Files that are open.
             "io.corduroy.log.SegmentFile.opened",
             "io.corduroy.log.SegmentFile.replaced",
-            "io.corduroy.log.SegmentReads.handles",
+            "io.corduroy.log.LogReader.handles",
             // They keep apart what the search keeps apart itself.
             "io.corduroy.replication.SimulatedNode.incarnation",
             "io.corduroy.replication.SimulatedNode.savedByNs");

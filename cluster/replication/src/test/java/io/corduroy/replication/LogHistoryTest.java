@@ -30,7 +30,7 @@ class LogHistoryTest {
         long position = log.endPosition();
         log.append(1_700_000_000_000L, record, Durability.FSYNCED);
         log.onFlushed(Objects.requireNonNull(log.takeFlush()).run());
-        RecordBatch batch = Objects.requireNonNull(log.cached(position));
+        RecordBatch batch = Objects.requireNonNull(log.reader().cached(position));
         history.add(batch);
         return batch.endPosition();
     }

@@ -160,7 +160,7 @@ class ReplicaTest extends ThreeReplicas {
         SimulatedNode leader = elect(0);
         cluster.advance(100 * MS);
         node(2).fillDisk();
-        while (!node(2).log().isOutOfSpace()) {
+        while (!node(2).log().space().isOutOfSpace()) {
             leader.append("message", 100);
             cluster.advance(10 * MS);
         }

@@ -298,19 +298,19 @@ final class SimulatedNode implements ReplicaOutbox {
             RecordBatch batch = batch(log().appliedPosition());
             log().onApplied(batch);
             if (!cluster.isDeleting()) {
-                log().addLive(batch.position());
+                log().live().add(batch.position());
             }
         }
     }
 
     private RecordBatch batch(long position) {
-        RecordBatch cached = log().cached(position);
+        RecordBatch cached = log().reader().cached(position);
         if (cached != null) {
             return cached;
         }
-        ReadTask task = log().read(position, 1);
+        ReadTask task = log().reader().read(position, 1);
         ReadTask.Result result = run(task);
-        log().onRead(result);
+        log().reader().onRead(result);
         return result.batches().get(0);
     }
 
@@ -401,9 +401,9 @@ final class SimulatedNode implements ReplicaOutbox {
         readCount++;
         later(diskDelayNs(), task, () -> {
             try {
-                log().onRead(task.run());
+                log().reader().onRead(task.run());
             } catch (IOException e) {
-                log().onReadFailed(task); // truncated meanwhile
+                log().reader().onReadFailed(task); // truncated meanwhile
             }
             replica().onRead(task, clockNs());
         });

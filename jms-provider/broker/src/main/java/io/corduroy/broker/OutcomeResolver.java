@@ -7,6 +7,7 @@ import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.connection.AttachedClients;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.journal.PartitionContext;
+import io.corduroy.broker.port.LeaderTask;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.client.ClientState;
 import io.corduroy.broker.state.transaction.TransactionName;
@@ -20,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * Resolves a cross-partition transaction whose client does not deliver the outcome to every participant. An outcome is
  * durable before it is sent, and a query for an undecided transaction rolls it back (decisions/0006).
  */
-final class OutcomeResolver implements PartitionMessage.Handler {
+final class OutcomeResolver implements PartitionMessage.Handler, LeaderTask {
     private static final Logger LOG = LoggerFactory.getLogger(OutcomeResolver.class);
 
     private final int partition;
@@ -129,13 +130,15 @@ final class OutcomeResolver implements PartitionMessage.Handler {
     }
 
     /** Sends the queries and outcomes that are due, and forgets confirmed commits. */
-    void run() {
+    @Override
+    public boolean run(Conditions conditions) {
         inDoubt.run();
         coordinator.run();
+        return false;
     }
 
-    /** When work is next due, or {@code PartitionTimers.NEVER}. */
-    long nextDueMs() {
+    @Override
+    public long nextDueMs() {
         return Math.min(inDoubt.nextDueMs(), coordinator.nextDueMs());
     }
 }

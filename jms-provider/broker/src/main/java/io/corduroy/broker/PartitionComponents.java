@@ -42,6 +42,7 @@ import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.journal.PartitionContext;
 import io.corduroy.broker.kafka.KafkaTransactions;
 import io.corduroy.broker.lane.LaneMemory;
+import io.corduroy.broker.port.LeaderTask;
 import io.corduroy.broker.port.PartitionEffects;
 import io.corduroy.broker.port.PartitionLogs;
 import io.corduroy.broker.replay.ReplayService;
@@ -83,7 +84,6 @@ final class PartitionComponents {
     final AttachedClients clients;
     final AwaitedClients awaited;
     final TransactionHandler transactions;
-    final InDoubtTransactions inDoubt;
     final OutcomeResolver outcomes;
     final SendHandler sends;
     final GroupCoordinator groups;
@@ -98,26 +98,20 @@ final class PartitionComponents {
     final DeferredCommands heldBack;
     final WorkScheduler slices;
     final IncrementalTasks tasks;
-    final ReplayService replays;
     final Compactor compactor;
     final AdminTables tables;
     final RuleDifferences rules;
     final PartitionTimers timers;
-    final OutboxMover outboxes;
-    final VirtualTopics virtualTopics;
-    final WildcardTopics wildcards;
-    final TopicMoves moves;
-    final IdleSweep idle;
-    final RelayMigration relays;
     final WildcardReplication wildcardCopies;
-    final LayoutFence fence;
-    final DeadLetterCopies copies;
     final PolicyReplication policies;
     final RedeliveryHandler redelivery;
     final OldestMessages oldest;
     final FlushScheduler flushes;
     final LogMaintenance maintenance;
     final FollowerApplier followerApplier;
+
+    /** In the order in which they run. Dispatch is last, so that it sees what the others have made available. */
+    final List<LeaderTask> leaderTasks;
 
     PartitionComponents(
             int partition,
@@ -132,7 +126,7 @@ final class PartitionComponents {
         LaneMemory lanes =
                 new LaneMemory(config.laneMemoryBytes(), config.entriesPerChunk(), config.tuning(), log::read);
         state = new PartitionState(new LogLiveness(log), new LogLiveness(logs.transientLog()), lanes);
-        state.readTransientFrom(logs.transientLog()::peek);
+        state.readTransientFrom(logs.transientLog().reader()::peek);
         state.deletedSources().watch(() -> firstPositionOf(log), () -> firstPositionOf(logs.transientLog()));
         journal = new Journal(log, logs.transientLog(), state, config, replication, effects);
         PartitionContext context = new PartitionContext(partition, config, state, journal, effects);
@@ -145,35 +139,35 @@ final class PartitionComponents {
         awaited = new AwaitedClients(state, journal, dispatcher);
         oldest = new OldestMessages(state, port, dispatcher);
         DestinationPlacement placement = new DestinationPlacement(partition, effects);
-        fence = new LayoutFence(state, journal, placement, effects);
+        LayoutFence fence = new LayoutFence(state, journal, placement, effects);
         DestinationDeleter deletions = new DestinationDeleter(state, journal, dispatcher, fence);
-        outboxes = new OutboxMover(context, placement, deletions);
+        OutboxMover outboxes = new OutboxMover(context, placement, deletions);
         BoundQueueDepths depths = new BoundQueueDepths(state, journal, outboxes, effects);
 
-        wildcards = new WildcardTopics(partition, state, journal);
+        WildcardTopics wildcards = new WildcardTopics(partition, state, journal);
         wildcardCopies = new WildcardReplication(
                 partition,
                 state,
                 journal,
                 effects,
                 (to, version, copy) -> shell.toPartition(to, new PartitionMessage.Wildcard(partition, version, copy)));
-        copies = new DeadLetterCopies(logs, state, journal, dispatcher, outboxes);
+        DeadLetterCopies copies = new DeadLetterCopies(logs, state, journal, dispatcher, outboxes);
         DeadLetterRouter removals = new DeadLetterRouter(state, journal, placement, outboxes, copies);
         redelivery = new RedeliveryHandler(state, journal, removals, dispatcher, config.memoryBytes());
-        inDoubt = new InDoubtTransactions(state, journal, effects, dispatcher);
+        InDoubtTransactions inDoubt = new InDoubtTransactions(state, journal, effects, dispatcher);
         TransactionCoordinator coordinator = new TransactionCoordinator(state.preparations(), journal, effects);
         transactions = new TransactionHandler(context, inDoubt, coordinator, redelivery);
         clients = new AttachedClients(context, awaited, slices);
-        relays = new RelayMigration(context, placement);
-        moves = new TopicMoves(context, clients);
-        idle = new IdleSweep(context, clients, deletions, moves);
+        RelayMigration relays = new RelayMigration(context, placement);
+        TopicMoves moves = new TopicMoves(context, clients);
+        IdleSweep idle = new IdleSweep(context, clients, deletions, moves);
         XABranches branches = new XABranches(context, clients, transactions, inDoubt, coordinator);
         outcomes = new OutcomeResolver(context, clients, transactions, inDoubt, coordinator);
         limits = new RequestLimits(partition, config, state, journal, clients);
         SelectorSweep selectors = new SelectorSweep(state, journal, port, dispatcher);
         AdmissionControl quotas = new AdmissionControl(state, journal, depths, selectors::unsweptCount);
         sends = new SendHandler(context, deletions, placement, quotas, transactions, clients, limits.memory);
-        virtualTopics = new VirtualTopics(state, journal, outboxes, depths, selectors::sweptBelow);
+        VirtualTopics virtualTopics = new VirtualTopics(state, journal, outboxes, depths, selectors::sweptBelow);
         ExpiryScanner expiry = new ExpiryScanner(
                 state,
                 journal,
@@ -197,7 +191,7 @@ final class PartitionComponents {
                 dropOldest,
                 retention,
                 measure);
-        replays = new ReplayService(state, journal, dispatcher, port, log);
+        ReplayService replays = new ReplayService(state, journal, dispatcher, port, log);
         compactor = new Compactor(context, logs, dispatcher, shell.messagesPerSlice());
         SettingWarnings warnings = new SettingWarnings(config, replicated && config.durability() == Durability.FSYNCED);
         rules = new RuleDifferences(context, placement, warnings);
@@ -252,6 +246,27 @@ final class PartitionComponents {
                 logs, journal, effects, replicated, replicated && config.durability() == Durability.FSYNCED);
         maintenance = new LogMaintenance(context, logs, replication, earlyDiscards);
         followerApplier = new FollowerApplier(log, state, replication, maintenance, effects);
+        leaderTasks = List.of(
+                deliveries.receipts,
+                outcomes,
+                policies,
+                wildcardCopies,
+                outboxes,
+                fence,
+                groups,
+                kafka,
+                wildcards,
+                moves,
+                idle,
+                timers,
+                virtualTopics,
+                relays,
+                sends,
+                tasks,
+                replays,
+                compactor,
+                copies,
+                dispatcher);
     }
 
     void resizeMemory(BrokerConfig fitted) {

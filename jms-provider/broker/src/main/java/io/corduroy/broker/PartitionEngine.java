@@ -466,7 +466,7 @@ public final class PartitionEngine {
 
     /** Notifies every possible requester of a read, in every role: metrics read on followers too. */
     public void onRead(LogName name, ReadTask.Result result) {
-        logs.of(name.kind()).onRead(result);
+        logs.of(name.kind()).reader().onRead(result);
         if (result.task().transfers()) {
             parts.streams.onTransferred(result.task());
             return;
@@ -476,7 +476,7 @@ public final class PartitionEngine {
 
     /** Stops the partition after a failed read, because confirmed data is unavailable. A failed decoding affects only its readers. */
     public void onReadFailed(LogName name, ReadTask task, IOException cause) {
-        logs.of(name.kind()).onReadFailed(task);
+        logs.of(name.kind()).reader().onReadFailed(task);
         if (task.decodes()) {
             parts.undecodable.add(task, cause, parts.journal.nowMs());
         } else {

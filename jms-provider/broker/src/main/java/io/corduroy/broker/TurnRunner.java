@@ -3,7 +3,7 @@ package io.corduroy.broker;
 import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.command.CommandSizes;
 import io.corduroy.broker.journal.Journal;
-import io.corduroy.broker.tuning.Threshold;
+import io.corduroy.broker.port.LeaderTask;
 import io.corduroy.log.LogFullException;
 import io.corduroy.log.PartitionLog;
 import io.corduroy.log.ReadTask;
@@ -11,12 +11,12 @@ import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.frame.ClientFrame;
 
 /**
- * Runs the turn that ends each burst of events: gives every component time to work, starts a flush, sets the timer
- * and applies backpressure. Only the partition's thread uses it.
+ * Runs the turn that ends each burst of events: continues waiting commands, runs each {@link LeaderTask}, starts a
+ * flush, sets the timer and applies backpressure. Only the partition's thread uses it.
  */
-final class TurnRunner {
+final class TurnRunner implements LeaderTask.Conditions {
 
-    /** How often waiting sends look at the preallocation, whose progress no event reports. */
+    /** How often to check whether waiting sends may continue. No event reports that the next segment is preallocated. */
     private static final int PACING_MS = 2;
 
     private final PartitionComponents parts;
@@ -84,12 +84,12 @@ final class TurnRunner {
         if (!journal.isWaitingForSpace()) {
             parts.slices.run();
         }
-        boolean behind = log.isOutrunningPreallocation() || parts.maintenance.isPagingBehind();
+        boolean behind = log.isOutrunningPreallocation() || isPagingBehind();
         parts.heldBack.setBehind(behind);
         if (parts.heldBack.release(this::execute)) {
             shell.continueSoon();
         }
-        if (started && !journal.isWaitingForSpace()) {
+        if (mayWork()) {
             parts.router.runOperations(() -> !journal.isWaitingForSpace() && !parts.heldBack.isBusy());
         }
         journal.applyTransient();
@@ -98,43 +98,21 @@ final class TurnRunner {
         }
         parts.limits.onTurnEnd();
         parts.sends.flushConfirmations();
-        if (started && !journal.isWaitingForSpace()) {
+        if (mayWork()) {
             journal.raiseLevel();
-            parts.deliveries.receipts.run();
-            parts.outcomes.run();
-            parts.policies.run();
-            parts.wildcardCopies.run();
-            parts.outboxes.run();
-            parts.fence.run();
-            parts.groups.run();
-            parts.kafka.run(parts.maintenance.isPagingBehind());
-            parts.wildcards.sweep();
-            parts.moves.run();
-            parts.idle.run();
-            boolean more = parts.timers.run();
-            more |= parts.virtualTopics.run();
-            parts.relays.run();
-            parts.sends.unblock();
-            more |= parts.tasks.run();
-            more |= parts.replays.run(parts.maintenance.isPagingBehind()
-                    || parts.state.retention().isEnding());
-            more |= parts.compactor.run(parts.maintenance.isPagingBehind());
-            more |= parts.copies.run();
-            more |= replication.mayHandOut()
-                    && parts.dispatcher.run(journal.tuning().get(Threshold.DISPATCH_TURNS));
-            if (more || parts.timers.hasFound()) {
-                shell.continueSoon();
-            }
+            runTasks();
         }
-        if ((started && parts.streams.run(replication.mayHandOut()))
+        if ((started && parts.streams.run(mayDispatch()))
                 || (parts.slices.hasReady() && !journal.isWaitingForSpace())) {
             shell.continueSoon();
         }
-        relocate();
+        if (started && parts.maintenance.relocate()) {
+            shell.continueSoon();
+        }
         parts.state.laneMemory().trim();
         parts.flushes.begin();
-        parts.maintenance.consider(
-                parts.heldBack.isBusy()); // a log that needs its next segment gets maintenance at once
+        // A log that needs its next segment gets maintenance at once.
+        parts.maintenance.consider(parts.heldBack.isBusy());
         wake(behind ? nowMs + PACING_MS : Long.MAX_VALUE);
         pause(parts.heldBack.isFull());
     }
@@ -146,31 +124,30 @@ final class TurnRunner {
         }
     }
 
-    private void relocate() {
-        if (started && parts.maintenance.relocate()) {
+    /** Whether the epoch has started and the log has room for records. */
+    private boolean mayWork() {
+        return started && !journal.isWaitingForSpace();
+    }
+
+    private void runTasks() {
+        boolean more = false;
+        for (LeaderTask task : parts.leaderTasks) {
+            more |= task.run(this);
+        }
+        // Dispatch runs last, and may have found expired messages.
+        if (more || parts.timers.hasFound()) {
             shell.continueSoon();
-        } else if (parts.maintenance.isWaitingForTime()) {
-            shell.wakeAt(nextDueMs());
         }
     }
 
-    /** Sets the timer for the next deadline, unless it is set earlier. */
-    private void wake(long latestMs) {
-        long dueMs = Math.min(latestMs, Math.min(nextDueMs(), parts.streams.nextDueMs()));
-        if (started && !journal.isWaitingForSpace()) {
-            dueMs = Math.min(Math.min(dueMs, parts.timers.nextDueMs()), parts.dispatcher.nextDueMs());
-            dueMs = Math.min(dueMs, Math.min(parts.groups.nextDueMs(), parts.sends.nextDueMs()));
-            dueMs = Math.min(dueMs, parts.compactor.nextDueMs());
-            dueMs = Math.min(dueMs, Math.min(parts.idle.nextDueMs(), parts.virtualTopics.nextDueMs()));
-            dueMs = Math.min(dueMs, Math.min(parts.kafka.nextDueMs(), parts.relays.nextDueMs()));
-            dueMs = Math.min(dueMs, parts.deliveries.receipts.nextDueMs());
-        }
-        dueMs = Math.min(dueMs, Math.min(journal.flushDueMs(), parts.heldBack.nextDueMs()));
-        dueMs = Math.min(dueMs, parts.undecodable.nextDueMs());
-        if (dueMs < wakeAskedForMs) {
-            wakeAskedForMs = dueMs;
-            shell.wakeAt(dueMs);
-        }
+    @Override
+    public boolean isPagingBehind() {
+        return parts.maintenance.isPagingBehind();
+    }
+
+    @Override
+    public boolean mayDispatch() {
+        return replication.mayHandOut();
     }
 
     void onTimer() {
@@ -178,18 +155,30 @@ final class TurnRunner {
         wake(Long.MAX_VALUE);
     }
 
-    private long nextDueMs() {
-        if (!started || journal.isWaitingForSpace()) { // whatever else is due waits as well
-            return started
-                    ? Math.min(parts.maintenance.nextRoundMs(), parts.clients.nextDueMs())
-                    : parts.maintenance.nextRoundMs();
+    /** Sets the timer for the next deadline, unless it is set earlier. */
+    private void wake(long latestMs) {
+        long dueMs = Math.min(latestMs, nextDueMs());
+        if (dueMs < wakeAskedForMs) {
+            wakeAskedForMs = dueMs;
+            shell.wakeAt(dueMs);
         }
-        long othersMs =
-                Math.min(Math.min(parts.clients.nextDueMs(), parts.outcomes.nextDueMs()), parts.policies.nextDueMs());
-        othersMs = Math.min(othersMs, parts.wildcardCopies.nextDueMs());
-        othersMs = Math.min(othersMs, parts.moves.nextDueMs());
-        othersMs = Math.min(othersMs, parts.router.nextDueMs());
-        return Math.min(Math.min(parts.maintenance.nextRoundMs(), othersMs), parts.maintenance.nextRelocationMs());
+    }
+
+    /** Leaves out the deadlines of work that cannot run now, because they would wake the partition again and again. */
+    private long nextDueMs() {
+        long dueMs = Math.min(parts.maintenance.nextRoundMs(), journal.flushDueMs());
+        dueMs = Math.min(dueMs, Math.min(parts.streams.nextDueMs(), parts.undecodable.nextDueMs()));
+        dueMs = Math.min(dueMs, parts.heldBack.nextDueMs());
+        if (started) {
+            dueMs = Math.min(dueMs, parts.clients.nextDueMs());
+        }
+        if (mayWork()) {
+            dueMs = Math.min(dueMs, Math.min(parts.router.nextDueMs(), parts.maintenance.nextRelocationMs()));
+            for (LeaderTask task : parts.leaderTasks) {
+                dueMs = Math.min(dueMs, task.nextDueMs());
+            }
+        }
+        return dueMs;
     }
 
     private void pause(boolean pause) {

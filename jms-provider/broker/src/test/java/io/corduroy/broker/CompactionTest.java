@@ -353,7 +353,7 @@ class CompactionTest {
         TestClient filler = TestClient.attached(stream.partition);
         int queue = filler.open(TestClient.ORDERS);
         long producer = filler.producer(1);
-        while (!stream.partition.transientLog.isOutOfSpace()) {
+        while (!stream.partition.transientLog.space().isOutOfSpace()) {
             filler.sendAt(4, false, producer, queue, "x".repeat(4_000));
         }
         stream.alter("compact", "true", "tombstone-retention", "0");

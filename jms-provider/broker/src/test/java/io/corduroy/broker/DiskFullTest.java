@@ -183,7 +183,7 @@ class DiskFullTest {
         failFsyncsOf("spare-");
         int confirmed = fill();
 
-        assertThat(partition.log.isOutOfSpace()).isTrue();
+        assertThat(partition.log.space().isOutOfSpace()).isTrue();
         assertThat(confirmed).as("what the prepared segments hold").isLessThan(32);
         assertThat(consumeAll()).isEqualTo(confirmed);
         assertThat(partition.failure).isNull();

@@ -25,13 +25,13 @@ final class Failover {
     }
 
     private static RecordBatch batchAt(PartitionLog log, long position) {
-        if (!log.isCached(position)) {
+        if (!log.reader().isCached(position)) {
             try {
-                log.onRead(log.read(position, 1 << 20).run());
+                log.reader().onRead(log.reader().read(position, 1 << 20).run());
             } catch (IOException e) {
                 throw new AssertionError(e);
             }
         }
-        return Objects.requireNonNull(log.cached(position));
+        return Objects.requireNonNull(log.reader().cached(position));
     }
 }

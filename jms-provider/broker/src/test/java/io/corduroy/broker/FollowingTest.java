@@ -141,7 +141,7 @@ class FollowingTest {
     @Test
     void refusesToLeadBeforeItHasAppliedEverything() {
         client.send(producer, queue, "a");
-        follower.log.appendCopy(Objects.requireNonNull(leader.log.cached(0)));
+        follower.log.appendCopy(Objects.requireNonNull(leader.log.reader().cached(0)));
 
         assertThatThrownBy(follower::lead).isInstanceOf(IllegalStateException.class);
     }

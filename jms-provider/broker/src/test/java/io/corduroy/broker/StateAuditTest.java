@@ -244,7 +244,7 @@ class StateAuditTest {
         hideLargeMessage();
         long segment = partition.log.segments().get(1).basePosition();
         for (long left = partition.log.segments().get(1).liveRecords(); left > 0; left--) {
-            partition.log.removeLive(segment); // as a start does that finds no message for them
+            partition.log.live().remove(segment); // as a start does that finds no message for them
         }
         checkpoint();
         assertThat(checkOffline()).extracting(StateMismatch::kind).contains(StateMismatch.Kind.LOSS);

@@ -190,7 +190,7 @@ final class TestPartition implements PartitionShell {
     /** Appends the leader's batches without learning that they are committed. */
     void receive(TestPartition leader) {
         while (log.endPosition() < leader.log.endPosition()) {
-            RecordBatch batch = leader.log.cached(log.endPosition());
+            RecordBatch batch = leader.log.reader().cached(log.endPosition());
             log.appendCopy(Objects.requireNonNull(batch, "the test is longer than the leader's memory"));
         }
     }

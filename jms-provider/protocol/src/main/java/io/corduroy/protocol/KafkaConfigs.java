@@ -101,11 +101,6 @@ public final class KafkaConfigs {
         return values;
     }
 
-    /** The limit of a Kafka record batch as its producer has sent it. */
-    public long maxBatchBytes() {
-        return maxBatchBytes;
-    }
-
     /** The same, or a default if {@code max.message.bytes} is not set. */
     public long maxBatchBytesOr(long defaultBytes) {
         return maxBatchBytes == Long.MAX_VALUE ? defaultBytes : maxBatchBytes;

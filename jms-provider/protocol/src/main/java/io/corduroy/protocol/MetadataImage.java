@@ -106,16 +106,6 @@ public record MetadataImage(long version, List<PartitionInfo> partitions, int ha
     }
 
     /**
-     * All partitions that hold a destination.
-     *
-     * @param wanted the {@code partitions} setting at its home partition
-     * @throws IllegalStateException if the image has no partitions
-     */
-    public PartitionSet partitionSetOf(DestinationName destination, int wanted) {
-        return PartitionSet.of(partitionOf(destination), wanted, hashModulus);
-    }
-
-    /**
      * The partition that a destination's name hashes to.
      *
      * @param destination any destination

@@ -45,9 +45,4 @@ public record PartitionSet(List<Integer> partitions) {
     public int partitionOfGroup(String groupId) {
         return partitions.get(QueueLayout.queuePartitionOfQueueKey(groupId, size()));
     }
-
-    /** The partition for a round-robin counter. */
-    public int partitionOfTurn(long turn) {
-        return partitions.get((int) Math.floorMod(turn, (long) partitions.size()));
-    }
 }

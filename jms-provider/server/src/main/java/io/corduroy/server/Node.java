@@ -28,7 +28,6 @@ import io.corduroy.server.config.Settings;
 import io.corduroy.server.directory.DirectoryRestorer;
 import io.corduroy.server.directory.NodeIdentity;
 import io.corduroy.server.directory.NodeLogs;
-import io.corduroy.server.health.IsolationNotice;
 import io.corduroy.server.heap.Heap;
 import io.corduroy.server.heap.HeapLimit;
 import io.corduroy.server.heap.PartitionHeap;
@@ -42,6 +41,7 @@ import io.corduroy.server.lifecycle.NodeListeners;
 import io.corduroy.server.lifecycle.NodeLoops;
 import io.corduroy.server.lifecycle.NodeMode;
 import io.corduroy.server.lifecycle.NodePartitions;
+import io.corduroy.server.lifecycle.NodeSampler;
 import io.corduroy.server.lifecycle.PartitionStart;
 import io.corduroy.server.lifecycle.ProblemCommands;
 import io.corduroy.server.lifecycle.StandalonePartitions;
@@ -53,12 +53,9 @@ import io.corduroy.server.listener.RemoteLinks;
 import io.corduroy.server.listener.UserLinks;
 import io.corduroy.server.login.Authenticator;
 import io.corduroy.server.login.Authenticators;
-import io.corduroy.server.metrics.Availability;
 import io.corduroy.server.metrics.NodeMetrics;
-import io.corduroy.server.metrics.NodeSnapshot;
 import io.corduroy.server.metrics.PartitionSnapshot;
 import io.corduroy.server.metrics.ScrapeCheck;
-import io.corduroy.server.metrics.Stalls;
 import io.corduroy.server.mirror.MirrorSource;
 import io.corduroy.server.mirror.SourceFencer;
 import io.corduroy.server.mirror.StoredSource;
@@ -82,9 +79,7 @@ import io.corduroy.transport.loop.Loop;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -116,14 +111,13 @@ public final class Node implements AutoCloseable {
     private final NodeMode mode;
     private final ClientAcceptor acceptor;
     private final InternalClients internalClients;
-    private final GroupLagSampler groupLags;
+    private final NodeSampler sampler;
     private final AdminService administration;
     private final RuleUpdates rules;
     private final ClusterLogins logins;
     private final ProtocolCodec codec;
     private final InVmTransport<Frame> inVm;
 
-    private final long startedNs = System.nanoTime();
     private volatile @Nullable NodeMetrics metrics; // set once, at the end of the start
 
     private final Authenticator authenticator;
@@ -196,7 +190,6 @@ public final class Node implements AutoCloseable {
         acceptor.limitWith(access);
         acceptor.serveMirrors(new MirrorGateway(
                 host.router(), () -> ThreadLocalRandom.current().nextLong()));
-        this.groupLags = new GroupLagSampler(host.node(), internalClients, mode::image);
         PolicySource policies =
                 new PolicySource(access, partitions, mode::image, internalClients, authenticator.verifiesUsers());
         this.logins = new ClusterLogins(policies, host.clockMs);
@@ -211,6 +204,14 @@ public final class Node implements AutoCloseable {
                 internalClients,
                 administration.nodeQueries(),
                 () -> host.router().fence().rejection().isPresent());
+        this.sampler = new NodeSampler(
+                host,
+                mode,
+                acceptor,
+                administration,
+                health::diskFreeBytes,
+                listeners,
+                new GroupLagSampler(host.node(), internalClients, mode::image));
         health.watch(rules);
         health.atEachPoll(() -> {
             guard.review(acceptor, logins, this::lacksReplica);
@@ -328,8 +329,8 @@ public final class Node implements AutoCloseable {
             }
             if (!standalone
                     && !NodeLogs.offlineReplicas(storage, identity, given).areOfCluster()) {
-                DirectoryMark.JOINING.set(
-                        storage); // before the replicas are opened, which makes them look like a member's
+                // Set it first, because opened replicas look like those of a member.
+                DirectoryMark.JOINING.set(storage);
             }
             NodePartitions host = new NodePartitions(given, identity, storage, loops.main(), disks, clockMs);
             resources.onClose("the partitions", host::stop);
@@ -397,9 +398,7 @@ public final class Node implements AutoCloseable {
                 .directory()
                 .ifPresent(directory ->
                         resources.own("the watch of the users", new LoginWatch(directory, logins, acceptor)));
-        if (kafkaAddress().isPresent()) {
-            groupLags.sample(0); // the first run loads many classes on an event loop, which would delay clients later
-        }
+        sampler.warmUp();
         host.setServing(true);
         return this;
     }
@@ -509,50 +508,11 @@ public final class Node implements AutoCloseable {
         metrics = resources.own(
                 "the metrics",
                 NodeMetrics.start(
-                        () -> snapshot(certificates.expiry()), // reads files, so not on a loop
+                        () -> sampler.snapshot(certificates.expiry()), // reads files, so not on a loop
                         health::problems,
                         jmxPlace,
                         config.get(Settings.METRICS_HTTP_PORT),
                         ScrapeCheck.of(authenticator, metricsReaders)));
-    }
-
-    private CompletableFuture<NodeSnapshot> snapshot(Map<String, Instant> certificates) {
-        Stalls stalls = host.router().stalls();
-        stalls.watchCollections(); // not at the start, which would then load more classes
-        int maxDestinations = config.get(Settings.METRICS_MAX_DESTINATIONS);
-        long staleMs = administration.isolation().map(IsolationNotice::ageMs).orElse(0L);
-        return partitionSnapshots()
-                .thenApply(own -> new NodeSnapshot(
-                        acceptor.connections(),
-                        acceptor.counters().accepted(),
-                        acceptor.counters().refused(),
-                        acceptor.counters().lost(),
-                        health.diskFreeBytes(),
-                        TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startedNs),
-                        own,
-                        clusterHealth()
-                                .map(cluster -> cluster.availability().withStaleMs(staleMs))
-                                .orElseGet(() -> Availability.ofStandalone(own)),
-                        kafkaAddress().isEmpty() ? List.of() : groupLags.sample(maxDestinations),
-                        certificates,
-                        List.of(),
-                        acceptor.connectionsByProtocol(),
-                        stalls.snapshot(System.nanoTime())));
-    }
-
-    /** A partition without a local replica has no snapshot. Nor has one that lacks the quorum to apply its log. */
-    private CompletableFuture<List<PartitionSnapshot>> partitionSnapshots() {
-        int maxDestinations = config.get(Settings.METRICS_MAX_DESTINATIONS);
-        boolean isolated = administration.isolation().isPresent();
-        List<CompletableFuture<Optional<PartitionSnapshot>>> looking = partitions.stream()
-                .map(partition -> partition
-                        .snapshot(maxDestinations)
-                        .handle((taken, failure) -> Optional.ofNullable(taken)
-                                .filter(each -> !isolated || each.failed() || !partition.isOfCheckpoint(each))))
-                .toList();
-        return CompletableFuture.allOf(looking.toArray(CompletableFuture<?>[]::new))
-                .thenApply(all ->
-                        looking.stream().flatMap(taken -> taken.join().stream()).toList());
     }
 
     /** Fires every partition's timer, which was set by the clock before its jump, and waits for that. */
@@ -569,7 +529,7 @@ public final class Node implements AutoCloseable {
 
     /** The number of messages in all partitions. */
     long messageCount() throws IOException {
-        return PartitionStart.await(partitionSnapshots(), config.get(Settings.NODE_SHUTDOWN_TIMEOUT)).stream()
+        return PartitionStart.await(sampler.partitionSnapshots(), config.get(Settings.NODE_SHUTDOWN_TIMEOUT)).stream()
                 .mapToLong(PartitionSnapshot::messages)
                 .sum();
     }

@@ -117,7 +117,7 @@ class PeerCodecPropertyTest {
             long position = log.endPosition();
             log.append(1, ByteBuffer.allocate(random.nextInt(500)), Durability.FSYNCED);
             log.sealForRead();
-            batches.add(log.cached(position));
+            batches.add(log.reader().cached(position));
         }
         return batches;
     }

@@ -79,7 +79,7 @@ final class DestinationVerbs {
     }
 
     void create(AdminCall call, DestinationName name) throws RequestRefused, InvalidArgumentException {
-        journal.createDestination(name, 0, checkCreation(call, name.kind()));
+        journal.creator.create(name, 0, checkCreation(call, name.kind()));
         rules.warnOfEffects(name);
     }
 
@@ -97,7 +97,7 @@ final class DestinationVerbs {
                 new LinkedHashMap<>(layouts.forCreation(name, call.request().settings()));
         // A configured value is for automatic creation, and so is one that a later rule brings.
         settings.putIfAbsent(DestinationSetting.DELETE_AFTER_IDLE.key(), "never");
-        requireValid(name, journal.settings.typeOf(name, settings), settings, journal.configured(name));
+        requireValid(name, journal.settings.typeOf(name, settings), settings, journal.settings.configured(name));
         return TopicGathering.settingsFor(name, forLevel(settings), state, journal);
     }
 
@@ -107,7 +107,8 @@ final class DestinationVerbs {
         if (name.isOutbox() || namesOutbox(settings)) {
             throw RequestRefused.invalid(OutboxMover.RESERVED);
         }
-        Optional<String> problem = SettingChecks.problemOf(name, type, settings, before, journal.configured(name));
+        Optional<String> problem =
+                SettingChecks.problemOf(name, type, settings, before, journal.settings.configured(name));
         if (problem.isPresent()) {
             throw RequestRefused.invalid(problem.get());
         }
@@ -273,7 +274,7 @@ final class DestinationVerbs {
         if (call.request().flag(AdminArgument.FORCE) && call.link().early && destination.owner() != 0) {
             destination.abandon();
             journal.appendTemporary(journal.write.destinationDeleted(destination.id()));
-            journal.anticipate(journal.appendedRecords());
+            journal.unapplied.anticipate(journal.appendedRecords());
             journal.doneOnceApplied(call.link(), call.requestId());
         } else if (call.request().flag(AdminArgument.FORCE)) {
             Optional<String> needed = deletions.obstacleToForcing(destination);

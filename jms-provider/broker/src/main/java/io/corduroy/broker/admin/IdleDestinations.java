@@ -88,7 +88,7 @@ public final class IdleDestinations {
 
     /** A send may have chosen this log partition already, so the destination must not be created again elsewhere. */
     private boolean returnsInPlace(DestinationName name) {
-        return IdleSettings.isDeletable(name, journal.configured(name))
+        return IdleSettings.isDeletable(name, journal.settings.configured(name))
                 && (context.partition() == QueueLayout.GATHERING_PARTITION
                         || TopicGathering.settingsFor(name, Map.of(), state, journal)
                                 .isEmpty());

@@ -5,13 +5,14 @@ import io.corduroy.broker.destination.DestinationDeleter;
 import io.corduroy.broker.destination.TopicMoves;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.journal.PartitionContext;
+import io.corduroy.broker.port.LeaderTask;
 import io.corduroy.broker.port.PartitionEffects;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.broker.tuning.Threshold;
 
 /** Finds the destinations and subscriptions whose idle time has passed, in slices. Runs on the leader. */
-public final class IdleSweep {
+public final class IdleSweep implements LeaderTask {
 
     private static final int MIN_PAUSE_MS = 20;
     private static final int MAX_PAUSE_MS = 1_000;
@@ -41,14 +42,16 @@ public final class IdleSweep {
         return destinations;
     }
 
-    /** Called on every turn. */
-    public void run() {
+    /** Continues the search for idle subscriptions and destinations. */
+    @Override
+    public boolean run(Conditions conditions) {
         subscriptions.run();
         if (destinations.isInRound()) {
             destinations.advance();
         } else if (journal.nowMs() >= dueMs) {
             search();
         }
+        return false;
     }
 
     private void search() {
@@ -75,7 +78,7 @@ public final class IdleSweep {
         shell.continueSoon();
     }
 
-    /** When {@link #run} is due without any other event. */
+    @Override
     public long nextDueMs() {
         if (destinations.isInRound()) {
             return journal.nowMs() + MAX_PAUSE_MS;

@@ -1,5 +1,6 @@
 package io.corduroy.broker.admin;
 
+import io.corduroy.broker.port.LeaderTask;
 import io.corduroy.broker.state.selector.SelectorBudget;
 import io.corduroy.broker.tuning.Tuning;
 import java.util.ArrayDeque;
@@ -7,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Runs long tasks in steps across turns, so that they do not block other work. */
-public final class IncrementalTasks {
+public final class IncrementalTasks implements LeaderTask {
     /** Maximum steps per turn, over all tasks. */
     private static final int STEPS_PER_TURN = 4;
 
@@ -42,12 +43,8 @@ public final class IncrementalTasks {
         parked.add(chore);
     }
 
-    /**
-     * Runs the next steps.
-     *
-     * @return whether more work is ready
-     */
-    public boolean run() {
+    @Override
+    public boolean run(Conditions conditions) {
         budget.renew();
         if (!parked.isEmpty()) {
             ready.addAll(parked);

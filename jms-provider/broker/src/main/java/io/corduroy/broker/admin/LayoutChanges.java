@@ -77,7 +77,7 @@ final class LayoutChanges {
             settings.put(PARTITIONS, String.valueOf(count));
         }
         if (count > shell.hashModulus() && QueueLayout.textIn(given).isEmpty()) {
-            String configured = journal.configured(name).layout();
+            String configured = journal.settings.configured(name).layout();
             settings.put(LAYOUT, configured.isEmpty() ? QueueLayout.EVEN : configured);
         }
         return settings;
@@ -88,7 +88,7 @@ final class LayoutChanges {
         Map<String, String> settings = queue.settings().toMap();
         settings.remove(LAYOUT);
         settings.putAll(changes);
-        settings = journal.withLayout(queue.name(), forCreation(queue.name(), settings));
+        settings = journal.creator.withLayout(queue.name(), forCreation(queue.name(), settings));
         String layout = QueueLayout.textIn(settings);
         if (!layout.isEmpty()
                 && !QueueLayout.startsOn(layout, placement.partitionOf(queue.name()))

@@ -1,5 +1,6 @@
 package io.corduroy.broker.admin;
 
+import io.corduroy.broker.collection.FairQueue;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 

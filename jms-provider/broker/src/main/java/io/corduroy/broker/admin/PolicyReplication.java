@@ -6,6 +6,7 @@ import io.corduroy.broker.access.PolicyEdits;
 import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.journal.PartitionContext;
+import io.corduroy.broker.port.LeaderTask;
 import io.corduroy.broker.port.PartitionEffects;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.protocol.AdminRequest;
@@ -23,7 +24,7 @@ import java.util.Map;
  * Keeps the same access policy in the log of every partition. Partition 1 orders the changes and confirms one when all
  * partitions have applied it. A new leader offers its version too, and the higher version wins.
  */
-public final class PolicyReplication {
+public final class PolicyReplication implements LeaderTask {
     private static final int ORIGIN = 1;
     private static final int RETRY_MS = 500;
     private static final int CONFIRM_TIMEOUT_MS = 10_000;
@@ -94,8 +95,9 @@ public final class PolicyReplication {
         journal.whenApplied(() -> shell.sendPolicy(from, applied().version(), ""));
     }
 
-    /** Called at the end of each of the leader's turns, before messages are dispatched. */
-    public void run() {
+    /** Offers the policy to the partitions that lack it, and responds to completed changes. */
+    @Override
+    public boolean run(Conditions conditions) {
         AccessPolicy policy = applied();
         int partitionCount = shell.createdPartitionCount();
         if (policy.version() != offeredVersion
@@ -110,6 +112,7 @@ public final class PolicyReplication {
         if (!changes.isEmpty()) {
             changes.removeIf(this::respond);
         }
+        return false;
     }
 
     /** On partition 1: the highest partition number up to which all added partitions have the current policy. */
@@ -122,6 +125,7 @@ public final class PolicyReplication {
         return count;
     }
 
+    @Override
     public long nextDueMs() {
         return retryMs;
     }

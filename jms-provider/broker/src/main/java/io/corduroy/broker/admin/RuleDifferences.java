@@ -123,7 +123,7 @@ public final class RuleDifferences {
 
     private boolean isPlain(Destination destination) {
         return destination.settings().equals(DestinationSettings.DEFAULTS)
-                && context.journal().configured(destination.name()).equals(DestinationSettings.DEFAULTS);
+                && context.journal().settings.configured(destination.name()).equals(DestinationSettings.DEFAULTS);
     }
 
     /** Logs the warnings that a command's record causes, once it is applied. */

@@ -95,7 +95,7 @@ final class StreamTrims {
     /** Ends the requests that need no further record, and appends one for the next. */
     private void advance() {
         while (!waiting.isEmpty()) {
-            if (journal.isAltering() || append(waiting.remove())) {
+            if (journal.unapplied.isAltering() || append(waiting.remove())) {
                 journal.whenApplied(this::advance);
                 return;
             }

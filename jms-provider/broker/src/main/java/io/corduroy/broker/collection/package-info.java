@@ -1,5 +1,5 @@
 /**
- * Maps with primitive keys, for state that has an entry for each message or client.
+ * Collections that the JDK lacks: maps with primitive keys, and a queue in which users take turns.
  *
  * <p>Internal; not a supported API.
  */

@@ -69,7 +69,7 @@ public record DestinationOpener(
         if (link.early
                 && found != null
                 && !found.isAbandoned()
-                && !context.journal().isRestructuring()) {
+                && !context.journal().unapplied.isRestructuring()) {
             respond(client, link, command);
         } else if (command.patient()) {
             context.journal().onceApplied(() -> respond(client, link, command));
@@ -132,11 +132,12 @@ public record DestinationOpener(
         if (!placement.isHome(name)) {
             DestinationSettings ofHome = DestinationSettings.DEFAULTS.with(settings);
             if (!settings.isEmpty() && placement.holds(name, ofHome)) {
-                context.journal().createQueuePartition(name, ofHome);
+                context.journal().creator.createQueuePartition(name, ofHome);
             }
         } else if (command.create() && (temporary || context.config().autoCreate() || client.instance.isInternal())) {
             context.journal()
-                    .createDestination(
+                    .creator
+                    .create(
                             name,
                             temporary ? client.client().number() : 0,
                             TopicGathering.settingsFor(name, Map.of(), context.state(), context.journal()));

@@ -18,7 +18,8 @@ final class EarlyResponses {
             if (appended) {
                 client.lastWork = journal.appendedRecords();
             }
-        } else if (!opensOrCloses(command) && !(appended && journal.lastAnticipated() == journal.appendedRecords())) {
+        } else if (!opensOrCloses(command)
+                && !(appended && journal.unapplied.lastAnticipated() == journal.appendedRecords())) {
             boolean returns = command instanceof ClientFrame.Release || command instanceof ClientFrame.Rollback;
             client.work.then(() -> {
                 client.lastWork = journal.appendedRecords();
@@ -39,7 +40,7 @@ final class EarlyResponses {
 
     /** Runs a verb. A report waits until it shows the effect of the calls that have returned. */
     static void whenVisible(AttachedClient client, ClientFrame.Admin command, Journal journal, Runnable verb) {
-        if (journal.isApplied(journal.lastAnticipated())
+        if (journal.isApplied(journal.unapplied.lastAnticipated())
                 || Arrays.stream(AdminVerb.values())
                         .noneMatch(each -> each.isReadOnly() && each.key().equals(command.verb()))) {
             verb.run();

@@ -6,6 +6,7 @@ import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.journal.PartitionContext;
 import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.limit.WarningRate;
+import io.corduroy.broker.port.LeaderTask;
 import io.corduroy.broker.port.LogKind;
 import io.corduroy.broker.port.PartitionLogs;
 import io.corduroy.broker.record.CompactionMark;
@@ -24,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * Compacts the stream partitions of a log partition, one at a time and one step per turn. Only the removals and the mark
  * of a complete pass are replicated, so a new leader begins an interrupted pass again.
  */
-public final class Compactor {
+public final class Compactor implements LeaderTask {
     private static final Logger LOG = LoggerFactory.getLogger(Compactor.class);
 
     private static final int INTERVAL_MS = 1_000;
@@ -72,20 +73,16 @@ public final class Compactor {
         workspace = workspace.withMemory(memoryBytes);
     }
 
-    /**
-     * Does a step.
-     *
-     * @param pagingIsBehind whether index pages that were changed must be written before more are
-     * @return whether more can be done at once
-     */
-    public boolean run(boolean pagingIsBehind) {
-        if (marking || pagingIsBehind || journal.isAltering() || journal.isWaitingForSpace()) {
+    @Override
+    public boolean run(Conditions conditions) {
+        if (marking || conditions.isPagingBehind() || journal.unapplied.isAltering() || journal.isWaitingForSpace()) {
             return false;
         }
         return pass == null ? findStream() : step(pass);
     }
 
     /** When to continue without any other event. An idle compactor relies on the partition's maintenance rounds. */
+    @Override
     public long nextDueMs() {
         return pass == null ? Long.MAX_VALUE : journal.nowMs() + RETRY_MS;
     }

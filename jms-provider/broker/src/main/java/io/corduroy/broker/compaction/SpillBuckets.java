@@ -50,7 +50,7 @@ final class SpillBuckets {
                 workspace.wallClockMs(), ByteBuffer.wrap(new byte[] {RecordType.SPILLED}), block, Durability.WRITTEN);
         long position = log.appendPosition();
         log.sealForRead();
-        log.addLive(position);
+        log.live().add(position);
         if (counts[bucket] == positions[bucket].length) {
             positions[bucket] = Arrays.copyOf(positions[bucket], 2 * counts[bucket] + 1);
         }
@@ -85,7 +85,7 @@ final class SpillBuckets {
 
     void release(int bucket) {
         while (counts[bucket] > 0) {
-            log.removeLive(positions[bucket][--counts[bucket]]);
+            log.live().remove(positions[bucket][--counts[bucket]]);
         }
     }
 

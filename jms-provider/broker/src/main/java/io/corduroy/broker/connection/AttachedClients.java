@@ -301,7 +301,7 @@ public final class AttachedClients {
             whenAttached.run();
         };
         if (early != null) {
-            journal.anticipate(journal.appendedRecords());
+            journal.unapplied.anticipate(journal.appendedRecords());
             respond.run();
         } else {
             journal.whenApplied(respond);
@@ -484,7 +484,7 @@ public final class AttachedClients {
         if (client.client != null) {
             journal.appendLingering(journal.write.clientDetached(client.client.number()));
             if (isIdle(client)) {
-                journal.anticipate(journal.appendedRecords());
+                journal.unapplied.anticipate(journal.appendedRecords());
             }
         } else if (client.attaching) {
             journal.whenApplied(() -> {

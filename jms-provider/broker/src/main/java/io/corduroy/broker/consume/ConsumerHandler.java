@@ -509,7 +509,7 @@ public final class ConsumerHandler {
         AttachedClient.LinkSide link = client.link;
         client.work.then(() -> {
             if (early && journal.appendedRecords() == before) {
-                journal.anticipate(client.lastWork);
+                journal.unapplied.anticipate(client.lastWork);
                 link.done(command.requestId());
             } else {
                 journal.doneWhenApplied(link, command.requestId());
@@ -525,7 +525,7 @@ public final class ConsumerHandler {
         SubscriptionDelivery delivery = consumer.delivery();
         boolean named =
                 delivery != null && !delivery.subscription().spec().name().isEmpty();
-        return !journal.isRestructuring() && journal.isApplied(named ? client.lastWork : client.lastReturn);
+        return !journal.unapplied.isRestructuring() && journal.isApplied(named ? client.lastWork : client.lastReturn);
     }
 
     private void close(AttachedClient client, Consumer consumer, List<LaneRange> kept) {

@@ -80,7 +80,7 @@ public final class PartitionDeliveryPort implements DeliveryPort {
 
     @Override
     public void pass(int lane, long batchPosition) {
-        logs.of(PartitionLogs.nameOf(lane)).pass(batchPosition);
+        logs.of(PartitionLogs.nameOf(lane)).reader().pass(batchPosition);
     }
 
     @Override
@@ -100,20 +100,21 @@ public final class PartitionDeliveryPort implements DeliveryPort {
 
     @Override
     public boolean isCached(int lane, long batchPosition) {
-        return logs.of(PartitionLogs.nameOf(lane)).isCached(batchPosition);
+        return logs.of(PartitionLogs.nameOf(lane)).reader().isCached(batchPosition);
     }
 
     @Override
     public void requestRead(int lane, long batchPosition, boolean onwards) {
         LogKind name = PartitionLogs.nameOf(lane);
         shell.submitRead(
-                name, MessageLog.read(logs.of(name), batchPosition, onwards ? config.readAheadBytes() : 0, shell));
+                name,
+                MessageLog.read(logs.of(name), batchPosition, onwards ? config.readAheadBytes() : 0, shell));
     }
 
     @Override
     public void requestRead(int lane, WantedBatches batches) {
         LogKind name = PartitionLogs.nameOf(lane);
-        shell.submitRead(name, logs.of(name).read(batches));
+        shell.submitRead(name, logs.of(name).reader().read(batches));
     }
 
     @Override

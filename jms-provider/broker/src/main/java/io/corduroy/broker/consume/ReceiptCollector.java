@@ -4,6 +4,7 @@ import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.delivery.Consumer;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.journal.LingerPolicy;
+import io.corduroy.broker.port.LeaderTask;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.LaneRangeSet;
 import io.corduroy.protocol.frame.ClientFrame.Receipt;
@@ -15,7 +16,7 @@ import java.util.Map;
  * Collects {@link Receipt}s, and acknowledges in bulk those whose client has not done so in time. See
  * {@code decisions/0083-receipts.md}.
  */
-public final class ReceiptCollector {
+public final class ReceiptCollector implements LeaderTask {
     private static final int MAX_WAIT_MS = LingerPolicy.MAX_MS;
 
     /** Acknowledges those of the messages that the consumer still holds. */
@@ -51,12 +52,15 @@ public final class ReceiptCollector {
     }
 
     /** Settles all receipts if the oldest is due, or if the clock was set back. */
-    public void run() {
+    @Override
+    public boolean run(Conditions conditions) {
         if (!senders.isEmpty() && journal.nowMs() >= nextDueMs()) {
             settleAll();
         }
+        return false;
     }
 
+    @Override
     public long nextDueMs() {
         return senders.isEmpty() ? Long.MAX_VALUE : sinceMs + MAX_WAIT_MS;
     }

@@ -1,5 +1,6 @@
 package io.corduroy.broker.delivery;
 
+import io.corduroy.broker.port.LeaderTask;
 import io.corduroy.broker.record.MessageRecord;
 import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.broker.state.destination.Subscription;
@@ -15,7 +16,7 @@ import java.util.Comparator;
 import java.util.PriorityQueue;
 
 /** Schedules dispatch turns for the subscriptions and browsers of a partition. */
-public final class Dispatcher {
+public final class Dispatcher implements LeaderTask {
     public final ReplayWaits replayWaits = new ReplayWaits();
 
     final DeliveryPort port;
@@ -126,16 +127,6 @@ public final class Dispatcher {
         return large.bodyBytes();
     }
 
-    /** Starts browsing a queue's available messages in delivery order. */
-    public void browse(Subscription subscription, Consumer consumer) {
-        browse(subscription, consumer, new DeliveryOrder(subscription.destination(), subscription, false));
-    }
-
-    /** Starts browsing all messages of a destination in delivery order. */
-    public void browse(Destination destination, Consumer consumer) {
-        browse(destination, consumer, new DeliveryOrder(destination, null, false));
-    }
-
     /** Starts browsing a queue's available messages. */
     public void browse(Subscription subscription, Consumer consumer, BrowseOrder order) {
         consumer.browse(new Browser(this, subscription.destination(), subscription, consumer, order));
@@ -158,17 +149,18 @@ public final class Dispatcher {
     }
 
     /** The time of the next alarm, or {@link Long#MAX_VALUE}. */
+    @Override
     public long nextDueMs() {
         Alarm next = alarms.peek();
         return next == null ? Long.MAX_VALUE : next.timeMs();
     }
 
-    /**
-     * Runs up to {@code maxTurns} dispatch turns.
-     *
-     * @return whether turns remain, to be run after other work
-     */
-    public boolean run(int maxTurns) {
+    /** Runs a limited number of dispatch turns. */
+    @Override
+    public boolean run(Conditions conditions) {
+        if (!conditions.mayDispatch()) {
+            return false;
+        }
         for (Alarm due = alarms.peek(); due != null && due.timeMs() <= port.nowMs(); due = alarms.peek()) {
             alarms.remove();
             due.delivery().onAlarm(due.timeMs());
@@ -176,6 +168,7 @@ public final class Dispatcher {
         if (stopped) {
             return false;
         }
+        int maxTurns = port.tuning().get(Threshold.DISPATCH_TURNS);
         Turn slow = costly.poll();
         for (int turn = 0; turn < maxTurns && !ready.isEmpty() && !selectorBudget.isSpent(); turn++) {
             ready.remove().run(port.tuning().get(Threshold.DISPATCH_BUDGET));

@@ -81,7 +81,7 @@ public final class BoundQueueDepths {
 
     private Watch watchOf(DestinationName queue) {
         return watches.computeIfAbsent(
-                queue, any -> new Watch(new Backlog(queue, journal.configured(queue), MessageLoad.NONE)));
+                queue, any -> new Watch(new Backlog(queue, journal.settings.configured(queue), MessageLoad.NONE)));
     }
 
     /** The durability that a queue elsewhere requires. Without a current report, that may be an fsync. */

@@ -3,6 +3,7 @@ package io.corduroy.broker.destination;
 import io.corduroy.broker.delivery.Dispatcher;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.lane.Lane;
+import io.corduroy.broker.port.LeaderTask;
 import io.corduroy.broker.port.LogKind;
 import io.corduroy.broker.port.MessageLog;
 import io.corduroy.broker.port.PartitionLogs;
@@ -32,7 +33,7 @@ import org.slf4j.LoggerFactory;
  * Moves messages of the partition's log out of non-durable subscriptions. Replicas do not know those subscriptions and may
  * have deleted the bytes, so no record can refer to them. The leader copies them to its transient log instead.
  */
-public final class DeadLetterCopies {
+public final class DeadLetterCopies implements LeaderTask {
     private static final Logger LOG = LoggerFactory.getLogger(DeadLetterCopies.class);
 
     private final PartitionLogs logs;
@@ -108,12 +109,12 @@ public final class DeadLetterCopies {
     }
 
     private void pin(Pinned record) {
-        logs.durable().addLive(record.position());
+        logs.durable().live().add(record.position());
         pinned.add(record);
     }
 
-    /** Copies some records; returns whether to call again at once. */
-    public boolean run() {
+    @Override
+    public boolean run(Conditions conditions) {
         long bytes = 0;
         while (!pinned.isEmpty()
                 && !blocked
@@ -126,7 +127,7 @@ public final class DeadLetterCopies {
                 dispatcher.awaitRead(() -> blocked = false, next.lane(), next.position());
             } else if (next.chunk() < 0 ? copyMessage(next, batch) : copyChunk(next, batch)) {
                 bytes += batch.recordLength(next.index());
-                logs.durable().removeLive(pinned.remove().position());
+                logs.durable().live().remove(pinned.remove().position());
                 pinWaiting();
             } else {
                 break;

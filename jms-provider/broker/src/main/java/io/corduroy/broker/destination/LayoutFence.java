@@ -2,6 +2,7 @@ package io.corduroy.broker.destination;
 
 import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.journal.Journal;
+import io.corduroy.broker.port.LeaderTask;
 import io.corduroy.broker.port.PartitionEffects;
 import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.broker.state.PartitionState;
@@ -30,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * Reading the home announces a deletion, as every client reads it first. This state is transient: a new leader rejects
  * the change.
  */
-public final class LayoutFence {
+public final class LayoutFence implements LeaderTask {
     /** Sends to an unknown ID are rejected, which makes a client resolve the queue again. */
     private static final int UNKNOWN_ID = Integer.MAX_VALUE;
 
@@ -119,7 +120,8 @@ public final class LayoutFence {
 
     private boolean hasConfiguredLayout(ClientFrame.OpenDestination command) {
         return idOf(command.settings()).isEmpty()
-                && isSameLayout(journal.configured(command.destination()).toMap(), command.settings());
+                && isSameLayout(
+                        journal.settings.configured(command.destination()).toMap(), command.settings());
     }
 
     private boolean needsConfirmation(ClientFrame.OpenDestination command) {
@@ -143,10 +145,11 @@ public final class LayoutFence {
         return QueueLayout.idIn(QueueLayout.textIn(settings));
     }
 
-    /** Called on every turn of the leader. */
-    public void run() {
+    /** Continues the openings that are due. */
+    @Override
+    public boolean run(Conditions conditions) {
         if (openings.isEmpty()) {
-            return;
+            return false;
         }
         for (Opening each : List.copyOf(openings)) {
             if (journal.nowMs() >= each.dueMs) {
@@ -154,6 +157,7 @@ public final class LayoutFence {
                 advance(each);
             }
         }
+        return false;
     }
 
     private void advance(Opening opening) {

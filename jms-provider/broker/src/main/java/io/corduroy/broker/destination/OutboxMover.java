@@ -4,6 +4,7 @@ import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.journal.PartitionContext;
 import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.lane.LaneProgress;
+import io.corduroy.broker.port.LeaderTask;
 import io.corduroy.broker.port.PartitionEffects;
 import io.corduroy.broker.record.MoveReason;
 import io.corduroy.broker.state.OriginResolver;
@@ -38,7 +39,7 @@ import org.slf4j.LoggerFactory;
  * dead-letter-queue} setting names the target, and the {@code Forwarder} empties it. The outbox is the only durable state,
  * so a new leader simply continues.
  */
-public final class OutboxMover {
+public final class OutboxMover implements LeaderTask {
     private static final Logger LOG = LoggerFactory.getLogger(OutboxMover.class);
     public static final String RESERVED =
             "queue names that start with \"" + DestinationName.OUTBOX_PREFIX + "\" are reserved for the server";
@@ -92,7 +93,7 @@ public final class OutboxMover {
     public DestinationName localQueueFor(Destination source, DestinationName target) {
         Destination here = state.destination(target);
         boolean direct = here == null
-                ? placement.isHere(target) && !journal.mayGetLayout(target)
+                ? placement.isHere(target) && !journal.creator.mayGetLayout(target)
                 : deletions.admit(here)
                         && !here.hasLayout()
                         && (here.settings().partitions() == 1 || !mayHaveGroups(source));
@@ -205,7 +206,7 @@ public final class OutboxMover {
             return target;
         }
         if (queue.kind() == DestinationName.Kind.QUEUE && !queue.isOutbox() && placement.isHere(queue)) {
-            journal.createDestination(queue, 0, Map.of());
+            journal.creator.create(queue, 0, Map.of());
         }
         return null;
     }
@@ -238,11 +239,12 @@ public final class OutboxMover {
         activate(outbox.name()).waiters.add(new Waiter(ends, whenEnded));
     }
 
-    /** Starts whatever is due; called on every turn. */
-    public void run() {
+    /** Starts the transfers that are due. */
+    @Override
+    public boolean run(Conditions conditions) {
         boolean scan = journal.nowMs() >= nextScanMs;
         if ((!scan && active.isEmpty()) || !canForward()) {
-            return;
+            return false;
         }
         if (scan) {
             scan();
@@ -253,6 +255,7 @@ public final class OutboxMover {
                 resume(name, each);
             }
         }
+        return false;
     }
 
     private void resume(DestinationName name, Active each) {

@@ -3,6 +3,7 @@ package io.corduroy.broker.destination;
 import io.corduroy.broker.attachment.AttachedClient.LinkSide;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.journal.PartitionContext;
+import io.corduroy.broker.port.LeaderTask;
 import io.corduroy.broker.port.PartitionEffects;
 import io.corduroy.broker.record.SettingOrigins;
 import io.corduroy.broker.state.PartitionState;
@@ -35,7 +36,7 @@ import org.slf4j.LoggerFactory;
  * <p>The gathering partition ends its relay first, and the home follows when that outbox is empty. Every step is an ordinary
  * record, so a new leader simply continues.
  */
-public final class RelayMigration {
+public final class RelayMigration implements LeaderTask {
     private static final Logger LOG = LoggerFactory.getLogger(RelayMigration.class);
     private static final int POLL_MS = 200;
     private static final int MAX_NAME_LENGTH = 200;
@@ -107,10 +108,11 @@ public final class RelayMigration {
         return settings;
     }
 
-    /** Called on every turn of the leader, after {@link VirtualTopics} has taken what is available. */
-    public void run() {
+    /** Runs after {@link VirtualTopics} has taken what is available. */
+    @Override
+    public boolean run(Conditions conditions) {
         if (journal.nowMs() < nextDueMs()) {
-            return;
+            return false;
         }
         dueMs = journal.nowMs() + POLL_MS;
         List<Subscription> relays = List.copyOf(state.routes().relays());
@@ -125,8 +127,10 @@ public final class RelayMigration {
             relays.stream().filter(relay -> !confirmed.contains(relay)).forEach(toAsk::add);
             askNext();
         }
+        return false;
     }
 
+    @Override
     public long nextDueMs() {
         return state.routes().relays().isEmpty() || shell.forwarder().isEmpty() ? Long.MAX_VALUE : dueMs;
     }

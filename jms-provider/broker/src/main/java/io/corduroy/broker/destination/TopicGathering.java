@@ -31,7 +31,7 @@ public final class TopicGathering {
         }
         Map<String, String> settings = new LinkedHashMap<>(given);
         if (name.kind() != DestinationName.Kind.TOPIC
-                || !journal.configured(name).layout().isEmpty()) {
+                || !journal.settings.configured(name).layout().isEmpty()) {
             return settings;
         }
         if (name.name().startsWith(VirtualQueue.TOPIC_PREFIX) || state.routes().hasPatternFor(name)) {

@@ -6,6 +6,7 @@ import io.corduroy.broker.attachment.AttachedClient.RouteRequest;
 import io.corduroy.broker.connection.AttachedClients;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.journal.PartitionContext;
+import io.corduroy.broker.port.LeaderTask;
 import io.corduroy.broker.port.PartitionEffects;
 import io.corduroy.broker.port.PartitionSettings;
 import io.corduroy.broker.state.PartitionState;
@@ -36,7 +37,7 @@ import org.slf4j.LoggerFactory;
  * <p>This state is transient. The subscriber repeats its request to a new leader. See
  * decisions/0050-gathered-topics.md.
  */
-public final class TopicMoves {
+public final class TopicMoves implements LeaderTask {
     private static final Logger LOG = LoggerFactory.getLogger(TopicMoves.class);
     private static final int REPORT_MS = 2_000;
 
@@ -183,8 +184,9 @@ public final class TopicMoves {
         return !wanted.isEmpty() || !leaving.isEmpty() || !heldOpens.isEmpty();
     }
 
-    /** Called on every turn of the leader. */
-    public void run() {
+    /** Continues the search for topics to gather, and their moves. */
+    @Override
+    public boolean run(Conditions conditions) {
         if (!searching.isEmpty()) {
             search();
         }
@@ -194,8 +196,10 @@ public final class TopicMoves {
                 advance();
             }
         }
+        return false;
     }
 
+    @Override
     public long nextDueMs() {
         return dueMs;
     }
@@ -227,7 +231,7 @@ public final class TopicMoves {
         return state.movableTopics().isFree(topic)
                 && !state.routes().any(topic, each -> !each.subscriptions().isEmpty())
                 && !state.hasDuplicateIds(topic, true)
-                && journal.configured(topic.name()).layout().isEmpty();
+                && journal.settings.configured(topic.name()).layout().isEmpty();
     }
 
     private void onSearched(Request request) {

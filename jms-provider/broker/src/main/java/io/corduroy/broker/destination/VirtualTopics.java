@@ -3,6 +3,7 @@ package io.corduroy.broker.destination;
 import io.corduroy.broker.delivery.RangeBuilder;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.lane.LaneProgress;
+import io.corduroy.broker.port.LeaderTask;
 import io.corduroy.broker.record.MoveReason;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.destination.Destination;
@@ -23,7 +24,7 @@ import java.util.function.ToLongBiFunction;
  * through an outbox. Messages wait in the binding until the move is committed, so a new leader simply continues. A topic's
  * {@linkplain Destination#relay relay} and the subscriptions on its home are emptied in the same way; see {@link RelayMigration}.
  */
-public final class VirtualTopics {
+public final class VirtualTopics implements LeaderTask {
     private static final int SCAN_MS = 10_000;
 
     private final PartitionState state;
@@ -53,8 +54,8 @@ public final class VirtualTopics {
         this.outboxes = outboxes;
     }
 
-    /** Called on every turn; returns whether another turn is needed. */
-    public boolean run() {
+    @Override
+    public boolean run(Conditions conditions) {
         depths.run();
         state.routes().drainVirtualArrivals(due);
         if (!filtering.isEmpty()) {
@@ -96,7 +97,7 @@ public final class VirtualTopics {
         return moved > 0;
     }
 
-    /** When {@link #run} is due without any other event. */
+    @Override
     public long nextDueMs() {
         return depths.nextDueMs();
     }

@@ -1,6 +1,7 @@
 package io.corduroy.broker.destination;
 
 import io.corduroy.broker.journal.Journal;
+import io.corduroy.broker.port.LeaderTask;
 import io.corduroy.broker.port.PartitionEffects;
 import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.broker.state.PartitionState;
@@ -21,7 +22,7 @@ import java.util.TreeMap;
  * Copies the durable wildcard subscriptions from partition 1 to a partition that is being added. That partition becomes
  * active only when it has them all, so an offline subscriber misses no topic that is placed there.
  */
-public final class WildcardReplication {
+public final class WildcardReplication implements LeaderTask {
     private static final int ORIGIN = 1;
     private static final int RETRY_MS = 100;
 
@@ -56,16 +57,17 @@ public final class WildcardReplication {
         this.sender = sender;
     }
 
-    /** Called at the end of each of the leader's turns. */
-    public void run() {
+    /** Sends the wildcard subscriptions to added partitions until they confirm them. */
+    @Override
+    public boolean run(Conditions conditions) {
         if (partition != ORIGIN) {
-            return;
+            return false;
         }
         for (int added = shell.partitionCount() + 1; added <= shell.createdPartitionCount(); added++) {
             confirmed.computeIfAbsent(added, any -> new HashSet<>());
         }
         if (journal.nowMs() < nextDueMs()) {
-            return;
+            return false;
         }
         nextRoundMs = journal.nowMs() + RETRY_MS;
         for (int added : List.copyOf(confirmed.keySet())) {
@@ -78,8 +80,10 @@ public final class WildcardReplication {
         if (confirmed.isEmpty()) {
             known.clear();
         }
+        return false;
     }
 
+    @Override
     public long nextDueMs() {
         return confirmed.isEmpty() ? Long.MAX_VALUE : nextRoundMs;
     }

@@ -2,6 +2,7 @@ package io.corduroy.broker.destination;
 
 import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.journal.Journal;
+import io.corduroy.broker.port.LeaderTask;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.protocol.DestinationName;
@@ -19,7 +20,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** Creates this partition's wildcard topics on demand, and deletes those that have long been without a subscription. */
-public final class WildcardTopics {
+public final class WildcardTopics implements LeaderTask {
     public static final String RESERVED =
             "topic names that start with \"" + TopicPattern.PREFIX + "\" are reserved for wildcard subscriptions";
 
@@ -76,7 +77,7 @@ public final class WildcardTopics {
                                 + " different wildcard patterns is reached; delete unused ones, or share a pattern and use selectors");
                 return;
             }
-            journal.createDestination(name, 0, Map.of());
+            journal.creator.create(name, 0, Map.of());
             creators.put(name, user);
             unapplied.add(user);
             journal.onceApplied(() -> unapplied.remove(user));
@@ -110,10 +111,11 @@ public final class WildcardTopics {
                         && topic.subscriptions().get(0).user().equals(user);
     }
 
-    /** Called on every turn. A topic that an operator has altered is kept. */
-    public void sweep() {
+    /** Deletes the wildcard topics that were unused in two consecutive sweeps, unless an operator has altered them. */
+    @Override
+    public boolean run(Conditions conditions) {
         if (journal.nowMs() < nextSweepMs) {
-            return;
+            return false;
         }
         nextSweepMs = journal.nowMs() + IDLE_MS;
         if (unapplied.isEmpty()) {
@@ -130,5 +132,6 @@ public final class WildcardTopics {
                 idle.add(topic.name());
             }
         }
+        return false;
     }
 }

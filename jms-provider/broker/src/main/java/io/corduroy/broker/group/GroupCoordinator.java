@@ -7,6 +7,7 @@ import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.destination.DestinationPlacement;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.journal.PartitionContext;
+import io.corduroy.broker.port.LeaderTask;
 import io.corduroy.broker.state.AccessState;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.kafka.PackedOffsets;
@@ -41,7 +42,7 @@ import java.util.function.Consumer;
  * Coordinates the groups whose names hash to this partition. The leader decides on its own copy of the groups, which runs
  * ahead of the applied state, and holds every response until the records before it are committed.
  */
-public final class GroupCoordinator {
+public final class GroupCoordinator implements LeaderTask {
     /** A client's calls to a larger group run one at a time, because each response may list all its offsets. */
     private static final int MAX_PIPELINED_BYTES = 64 << 10;
 
@@ -344,12 +345,14 @@ public final class GroupCoordinator {
     }
 
     /** Handles the timeouts that are due, and removes what is no longer needed. */
-    public void run() {
+    @Override
+    public boolean run(Conditions conditions) {
         groups.run();
         sweep.run();
+        return false;
     }
 
-    /** When {@link #run} has something to do; {@link Long#MAX_VALUE} if never. */
+    @Override
     public long nextDueMs() {
         return Math.min(groups.nextDueMs(), sweep.nextDueMs());
     }

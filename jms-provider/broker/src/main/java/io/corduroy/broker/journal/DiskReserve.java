@@ -39,7 +39,7 @@ public final class DiskReserve {
 
     /** Whether freeing a segment would help this partition or another. It would not after other I/O errors. */
     public boolean needsSpaceFreed() {
-        return log.isShortOfSpace() || areFollowersFull();
+        return log.space().isShort() || areFollowersFull();
     }
 
     private long followersRoomBytes() {

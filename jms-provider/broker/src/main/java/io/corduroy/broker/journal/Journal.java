@@ -8,10 +8,8 @@ import io.corduroy.broker.port.ReplicaView;
 import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.broker.record.KafkaBatchRecord;
 import io.corduroy.broker.record.MessageRecord;
-import io.corduroy.broker.record.RecordType;
 import io.corduroy.broker.record.RecordWriter;
 import io.corduroy.broker.record.RelocatedRecord;
-import io.corduroy.broker.record.Varints;
 import io.corduroy.broker.settings.SettingsResolver;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.destination.Destination;
@@ -22,22 +20,15 @@ import io.corduroy.log.Durability;
 import io.corduroy.log.LogFullException;
 import io.corduroy.log.PartitionLog;
 import io.corduroy.log.RecordBatch;
-import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.DestinationSettings;
-import io.corduroy.protocol.InvalidArgumentException;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.LogPoint;
-import io.corduroy.protocol.QueueLayout;
 import io.corduroy.protocol.Times;
 import io.corduroy.protocol.frame.ClientFrame.Send;
 import io.corduroy.protocol.frame.ClientFrame.SendChunk;
-import io.corduroy.protocol.routing.TopicPattern;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -50,12 +41,13 @@ public final class Journal {
     public final DiskReserve space;
     public final SettingsResolver settings;
     public final MessageCopies copies;
+    public final DestinationCreator creator;
+    public final UnappliedChanges unapplied;
     private final PartitionLog log;
     private final PartitionLog transientLog;
     private final PartitionState state;
     private final PartitionSettings config;
     private final PartitionEffects shell;
-    private int unappliedLayouts;
     private final PendingResponses completions = new PendingResponses();
     private final List<Runnable> afterTransient = new ArrayList<>();
     private final OverflowBuffer overflow;
@@ -69,16 +61,6 @@ public final class Journal {
     private long appendedRecords;
 
     private long appliedRecords;
-    /** The number of the last appended record that alters a destination. */
-    private long lastAlteration;
-
-    private long lastStructural;
-
-    /** The last record that deletes a destination with delayed messages. */
-    private long lastDeletionOfDelayed;
-
-    /** The last record whose effect a client may already rely on. */
-    private long lastAnticipated;
 
     public Journal(
             PartitionLog log,
@@ -96,6 +78,8 @@ public final class Journal {
         this.settings = new SettingsResolver(config);
         this.space = new DiskReserve(log, replication);
         this.copies = new MessageCopies(log, state, this);
+        this.creator = new DestinationCreator(this, state, shell);
+        this.unapplied = new UnappliedChanges(this, state);
         this.overflow = new OverflowBuffer(log, space);
         this.separation = new BatchSeparation(log);
     }
@@ -142,31 +126,9 @@ public final class Journal {
         }
     }
 
-    /** Whether settings are about to change. What is removed by the current ones would be applied under the new ones. */
-    public boolean isAltering() {
-        return lastAlteration > appliedRecords;
-    }
-
-    /** Whether a destination that has delayed messages is about to be deleted. */
-    public boolean isDeletingDelayed() {
-        return lastDeletionOfDelayed > appliedRecords;
-    }
-
     private void beforeAppend(ByteBuffer record) {
         int type = record.get(record.position());
-        if (UnappliedChanges.isStructural(type)) {
-            lastStructural = appendedRecords + 1;
-        }
-        if (type == RecordType.DESTINATION_ALTERED) {
-            lastAlteration = appendedRecords + 1;
-        }
-        if (type == RecordType.DESTINATION_DELETED) {
-            Destination deleted =
-                    state.destination(Varints.get(record.duplicate().position(record.position() + 1)));
-            if (deleted != null && deleted.scheduledCount() > 0) {
-                lastDeletionOfDelayed = appendedRecords + 1;
-            }
-        }
+        unapplied.onAppending(record, appendedRecords + 1);
         if (ClusterLevel.ofRecord(type) > level()) {
             throw new IllegalStateException(ClusterLevel.required("record type " + type, ClusterLevel.ofRecord(type)));
         }
@@ -256,68 +218,6 @@ public final class Journal {
             case FSYNC -> Durability.FSYNCED;
             case REPLICATED, OS -> Durability.WRITTEN;
         };
-    }
-
-    /**
-     * Creates a destination with the configured defaults, overridden by the given settings.
-     *
-     * @param owner the client of a temporary destination, whose record lingers; else 0
-     */
-    public void createDestination(DestinationName name, long owner, Map<String, String> given) {
-        Map<String, String> recorded = settings.forCreation(name, given, level());
-        if (!TopicPattern.isWildcardTopic(name)) { // those exist on every partition
-            createPlaced(name, owner, recorded);
-        } else {
-            append(write.destinationCreated(name, 0, recorded));
-        }
-    }
-
-    private void createPlaced(DestinationName name, long owner, Map<String, String> recorded) {
-        boolean movable = NewLayouts.isMovable(name, recorded, shell);
-        withLayout(name, recorded);
-        if (owner != 0) {
-            appendTemporary(write.destinationCreated(name, owner, recorded));
-        } else {
-            append(movable ? write.movableTopicCreated(name, recorded) : write.destinationCreated(name, 0, recorded));
-        }
-        if (!QueueLayout.textIn(recorded).isEmpty()) {
-            unappliedLayouts++;
-            onceApplied(() -> unappliedLayouts--);
-        }
-    }
-
-    /** Puts the layout of a new destination into its settings, and returns them. */
-    public Map<String, String> withLayout(DestinationName name, Map<String, String> settings) {
-        // A stream's destination ID is assigned, and put into its layout ID, when the record is applied.
-        boolean stream = "true".equals(settings.get(DestinationSetting.STREAM.key()));
-        NewLayouts.resolve(name, settings, shell, stream ? QueueLayout.idWithHome(wallClockMs, 0) : newLayoutId());
-        return settings;
-    }
-
-    /** Differs from the ID of every earlier destination of the same name. */
-    private String newLayoutId() {
-        return Long.toHexString((wallClockMs << 20) + (state.epoch() << 10) + appendedRecords);
-    }
-
-    /** The settings that the configuration gives to a new destination. */
-    public DestinationSettings configured(DestinationName name) {
-        return settings.configured(name);
-    }
-
-    /** Whether a destination that is missing now may have an explicit layout when the next record is applied. */
-    public boolean mayGetLayout(DestinationName name) {
-        DestinationSettings configured = configured(name);
-        return unappliedLayouts > 0 || !configured.layout().isEmpty() || configured.partitions() > shell.hashModulus();
-    }
-
-    /** Creates a queue or stream partition here, with the settings from its home partition. */
-    public void createQueuePartition(DestinationName name, DestinationSettings ofHome) throws InvalidArgumentException {
-        Map<String, String> settings = ofHome.differencesFrom(DestinationSettings.DEFAULTS);
-        Optional<String> problem = ClusterLevel.problemOf(settings, level());
-        if (problem.isPresent()) {
-            throw new InvalidArgumentException(problem.get());
-        }
-        append(write.destinationCreated(name, 0, settings));
     }
 
     /**
@@ -518,11 +418,6 @@ public final class Journal {
         return state.allowsEarlyRegistrations() && state.epoch() == log.epoch() && !isWaitingForSpace();
     }
 
-    /** Whether a change of a durable destination or subscription is not applied yet. */
-    public boolean isRestructuring() {
-        return !isApplied(lastStructural);
-    }
-
     /** Whether the log is applied up to an earlier value of {@link #appendedRecords}. */
     public boolean isApplied(long records) {
         return records <= appliedRecords;
@@ -530,18 +425,9 @@ public final class Journal {
 
     /** Appends the creation or deletion of a temporary destination. It lingers, and delays no other destination's clients. */
     public void appendTemporary(ByteBuffer record) {
-        long before = lastStructural;
+        long before = unapplied.lastStructural;
         appendLingering(record);
-        lastStructural = before;
-    }
-
-    /** A call returns before these records are applied, so reports to administrators must wait for them. */
-    public void anticipate(long records) {
-        lastAnticipated = Math.max(lastAnticipated, records);
-    }
-
-    public long lastAnticipated() {
-        return lastAnticipated;
+        unapplied.lastStructural = before;
     }
 
     // Flushing
@@ -593,7 +479,7 @@ public final class Journal {
         long commit = Math.min(replication.commitPosition(), log.sealedPosition());
         long applied = log.appliedPosition();
         while (applied < commit) {
-            RecordBatch batch = log.cached(applied);
+            RecordBatch batch = log.reader().cached(applied);
             if (batch == null) {
                 throw new IllegalStateException("the committed batch at position " + applied + " is not in memory");
             }
@@ -624,7 +510,7 @@ public final class Journal {
         long applied = transientLog.appliedPosition();
         long end = transientLog.sealedPosition();
         while (applied < end) {
-            RecordBatch batch = transientLog.cached(applied);
+            RecordBatch batch = transientLog.reader().cached(applied);
             if (batch == null) {
                 throw new IllegalStateException("the transient batch at position " + applied + " is not in memory");
             }

@@ -122,7 +122,7 @@ public final class MessageCopies {
     }
 
     private @Nullable Header fromCache(long position, int recordIndex) {
-        RecordBatch batch = log.cached(position);
+        RecordBatch batch = log.reader().cached(position);
         if (batch == null) {
             return null;
         }

@@ -8,6 +8,7 @@ import io.corduroy.broker.group.GroupCoordinator;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.journal.PartitionContext;
 import io.corduroy.broker.limit.MemoryLimits;
+import io.corduroy.broker.port.LeaderTask;
 import io.corduroy.broker.port.PartitionEffects;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.destination.Destination;
@@ -38,7 +39,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Checks the requests about Kafka transactions, and passes them and the steps of other partitions to their handlers. */
-public final class KafkaTransactions {
+public final class KafkaTransactions implements LeaderTask {
     private static final int MAX_ID_LENGTH = 1_024;
     private static final int MAX_REQUEST_BYTES = 1 << 20;
     private static final int PAGE_BYTES = 512 << 10;
@@ -258,20 +259,18 @@ public final class KafkaTransactions {
         }
     }
 
-    /**
-     * Called on every turn.
-     *
-     * @param pagingIsBehind whether index pages that were changed must be written before more are
-     */
-    public void run(boolean pagingIsBehind) {
+    /** Handles timeouts, repeats unconfirmed steps, and runs the steps that this partition has sent to itself. */
+    @Override
+    public boolean run(Conditions conditions) {
         coordinator.run();
-        participant.run(pagingIsBehind);
+        participant.run(conditions.isPagingBehind());
         while (!local.isEmpty()) {
             onStep(partition, local.remove());
         }
+        return false;
     }
 
-    /** When {@link #run} has something to do; {@link Long#MAX_VALUE} if never. */
+    @Override
     public long nextDueMs() {
         return Math.min(coordinator.nextDueMs(), participant.nextDueMs());
     }

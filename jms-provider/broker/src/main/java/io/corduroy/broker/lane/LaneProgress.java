@@ -20,7 +20,6 @@ public final class LaneProgress {
 
     private long pendingCount;
     private long takenCount;
-    private long rewoundCount;
     private long lowestRewound = Long.MAX_VALUE;
     /** Nothing below is available. */
     private long lowestAvailable;
@@ -362,7 +361,6 @@ public final class LaneProgress {
 
     private void onPendingAgain(long sequence) {
         lowestRewound = Math.min(lowestRewound, sequence);
-        rewoundCount++;
         pendingCount++;
         lowestAvailable = Math.min(lowestAvailable, sequence);
     }
@@ -391,11 +389,6 @@ public final class LaneProgress {
     void doubtUpTo(long sequence) {
         doubtedBelow = Math.max(doubtedBelow, sequence + 1);
         redeliveredBelow = Math.max(redeliveredBelow, doubtedBelow);
-    }
-
-    /** How many entries {@link #unacknowledge} has restored; transient. */
-    public long rewoundCount() {
-        return rewoundCount;
     }
 
     /** The lowest entry that {@link #unacknowledge} has restored since the last call; {@link Long#MAX_VALUE} if there is none. */

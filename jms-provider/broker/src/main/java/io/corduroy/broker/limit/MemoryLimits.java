@@ -2,7 +2,7 @@ package io.corduroy.broker.limit;
 
 import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.lane.LaneProgress;
-import io.corduroy.broker.limit.MemoryPool.Admits;
+import io.corduroy.broker.limit.MeasuredMemory.Admits;
 import io.corduroy.broker.state.HeapFootprint;
 import io.corduroy.broker.state.HeapFootprint.Usage;
 import io.corduroy.broker.state.PartitionState;
@@ -42,8 +42,8 @@ public final class MemoryLimits {
     private final PartitionState state;
     private final HeapFootprint footprint;
     private final LongSupplier nowMs;
-    private final Map<StateLimit, MemoryPool> pools = new EnumMap<>(StateLimit.class);
-    private final List<MemoryPool> all;
+    private final Map<StateLimit, MeasuredMemory> pools = new EnumMap<>(StateLimit.class);
+    private final List<MeasuredMemory> all;
 
     /** Cached by destination until the next measurement. */
     private final Map<Destination, Long> unpagedBytes = new HashMap<>();
@@ -77,7 +77,7 @@ public final class MemoryLimits {
                 case DELAYED -> footprint::delayed;
                 case DUPLICATE_IDS -> footprint::duplicateIds;
             };
-            pools.put(limit, new MemoryPool(limit.bytesOf(memoryBytes), measurement));
+            pools.put(limit, new MeasuredMemory(limit.bytesOf(memoryBytes), measurement));
         }
         all = List.copyOf(pools.values());
     }
@@ -160,7 +160,7 @@ public final class MemoryLimits {
         String refusal = admitToLane(destination, laneNumber, false);
         if (refusal == null) {
             pool(StateLimit.UNPAGED_BACKLOGS).expect((count - 1L) * ENTRY_BYTES);
-            MemoryPool index = pool(StateLimit.MESSAGE_INDEX);
+            MeasuredMemory index = pool(StateLimit.MESSAGE_INDEX);
             index.charge((count - 1L) * ENTRY_BYTES);
             index.expect(
                     (count - 1L) * (ENTRY_BYTES + destination.subscriptions().size() / 4));
@@ -211,7 +211,7 @@ public final class MemoryLimits {
      * growing first, and each further one leaves half of the remainder to the others.
      */
     private @Nullable String unpagedRefusal(Destination destination, int number, boolean mayUseReserve) {
-        MemoryPool pool = pool(StateLimit.UNPAGED_BACKLOGS);
+        MeasuredMemory pool = pool(StateLimit.UNPAGED_BACKLOGS);
         long now = nowMs.getAsLong();
         Admits admits = pool.admits(now);
         if (admits == Admits.ALL || (admits == Admits.SMALL_USERS && mayUseReserve)) {
@@ -240,7 +240,7 @@ public final class MemoryLimits {
     }
 
     private @Nullable String admit(StateLimit limit, long bytes, boolean mayUseReserve) {
-        MemoryPool pool = pool(limit);
+        MeasuredMemory pool = pool(limit);
         long now = nowMs.getAsLong();
         Admits admits = pool.admits(now);
         if (admits == Admits.ALL || (admits == Admits.SMALL_USERS && mayUseReserve)) {
@@ -256,14 +256,14 @@ public final class MemoryLimits {
     }
 
     private String textOf(StateLimit limit, Admits admits) {
-        MemoryPool pool = pool(limit);
+        MeasuredMemory pool = pool(limit);
         return "partition " + partition + " has reached its memory limit for " + limit.subject + " ("
                 + (pool.usedBytes() >> 10) + " of " + (pool.limitBytes() >> 10) + " KiB used"
                 + (admits == Admits.NONE ? "" : ", the rest is reserved") + "); " + limit.remedy
                 + ", or give the broker more heap (-Xmx, node.partition-memory)";
     }
 
-    private MemoryPool pool(StateLimit limit) {
+    private MeasuredMemory pool(StateLimit limit) {
         return Objects.requireNonNull(pools.get(limit));
     }
 
@@ -273,7 +273,7 @@ public final class MemoryLimits {
      * @param onceApplied runs an action when they are applied and so become visible to measurements
      */
     public void onTurnEnd(Consumer<Runnable> onceApplied) {
-        for (MemoryPool pool : all) {
+        for (MeasuredMemory pool : all) {
             long bytes = pool.endTurn();
             if (bytes > 0) {
                 onceApplied.accept(() -> pool.onApplied(bytes));

@@ -25,16 +25,16 @@ public final class MessageLog {
 
     /** The batch at a position; null if it has to be {@link #read}. */
     public static @Nullable RecordBatch cached(PartitionLog log, long position) {
-        RecordBatch stored = log.cached(position);
-        return stored == null || KafkaBatchRecord.isIn(stored) ? log.decoded(position) : stored;
+        RecordBatch stored = log.reader().cached(position);
+        return stored == null || KafkaBatchRecord.isIn(stored) ? log.reader().decoded(position) : stored;
     }
 
     /** The next task that brings an applied batch into the cache: a read from the disk, or its decoding. */
     public static ReadTask read(PartitionLog log, long position, int readAheadBytes, PartitionEffects shell) {
-        RecordBatch stored = log.peek(position);
+        RecordBatch stored = log.reader().peek(position);
         return stored == null || !KafkaBatchRecord.isIn(stored)
-                ? log.read(position, readAheadBytes)
-                : log.decode(withFollowing(log, stored), new KafkaBatchExpansion(shell.kafkaDecoder()));
+                ? log.reader().read(position, readAheadBytes)
+                : log.reader().decode(withFollowing(log, stored), new KafkaBatchExpansion(shell.kafkaDecoder()));
     }
 
     /** A Kafka batch, and those of its stream that follow it in the cache. */
@@ -45,8 +45,8 @@ public final class MessageLog {
         List<RecordBatch> batches = new ArrayList<>(List.of(first));
         RecordBatch next = first;
         for (int i = 0; i < MAX_BATCHES_AHEAD && left > 0 && next.endPosition() < log.appliedPosition(); i++) {
-            next = log.peek(next.endPosition());
-            if (next == null || log.isDecoded(next.position())) {
+            next = log.reader().peek(next.endPosition());
+            if (next == null || log.reader().isDecoded(next.position())) {
                 break;
             }
             KafkaBatchRecord record = KafkaBatchRecord.isIn(next) ? KafkaBatchRecord.of(next) : null;

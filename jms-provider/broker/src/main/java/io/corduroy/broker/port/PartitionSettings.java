@@ -28,8 +28,6 @@ public interface PartitionSettings {
 
     long relocationBytesPerSecond();
 
-    long laneMemoryBytes();
-
     Function<DestinationName, DestinationSettings> newDestinations();
 
     Predicate<DestinationName> exemptFromDefaultRetention();

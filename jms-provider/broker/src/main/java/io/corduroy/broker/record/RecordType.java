@@ -37,8 +37,6 @@ public final class RecordType {
     public static final int CHUNKS_DROPPED = 27;
     /** Advances the start of retention, like a Kafka log start offset: older messages can no longer be replayed. */
     public static final int RETENTION_ADVANCED = 28;
-    /** The earlier name of {@link #RETENTION_ADVANCED}. */
-    public static final int LET_GO = RETENTION_ADVANCED;
     /** The lengths of retained messages. */
     public static final int MEASURED = 29;
 

@@ -41,7 +41,7 @@
  * 25 TRANSACTIONS_FORGOTTEN count:v { transaction:v } (commits that all participants have acknowledged)
  * 26 TRANSACTION_DENIED    instance:8 8  session:v  number:v (never to be committed here)
  * 27 CHUNKS_DROPPED        producer:v  sequence:v
- * 28 RETENTION_ADVANCED    destination:v  count:v { lane:v  sequence:v } (retention now starts there; alias LET_GO)
+ * 28 RETENTION_ADVANCED    destination:v  count:v { lane:v  sequence:v } (retention now starts there)
  * 29 MEASURED              destination:v  count:v { lane:v  sequence:v  length:v } (lengths of retained entries)
  * 30 BRANCH_PREPARED       transaction:v  time:v (ms since 1970)  others:v { partition:v }  branch
  *                          [1 (level 3; another transaction of the branch follows)]

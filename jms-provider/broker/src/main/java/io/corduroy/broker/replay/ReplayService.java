@@ -3,6 +3,7 @@ package io.corduroy.broker.replay;
 import io.corduroy.broker.delivery.DeliveryPort;
 import io.corduroy.broker.delivery.Dispatcher;
 import io.corduroy.broker.journal.Journal;
+import io.corduroy.broker.port.LeaderTask;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.destination.Subscription;
 import io.corduroy.log.PartitionLog;
@@ -12,7 +13,7 @@ import io.corduroy.protocol.ErrorCode;
 import java.util.function.Consumer;
 
 /** Rewind, fork and trace on the leader of a partition. */
-public final class ReplayService {
+public final class ReplayService implements LeaderTask {
     private static final int MAX_REQUESTS = 256;
 
     private final LogWork work;
@@ -52,13 +53,9 @@ public final class ReplayService {
                 response.failure().andThen((code, text) -> requests--)));
     }
 
-    /**
-     * Does one step; returns whether there is more to do at once.
-     *
-     * @param pagingBehind whether changed lanes wait for a checkpoint before they can leave the memory
-     */
-    public boolean run(boolean pagingBehind) {
-        if (!pagingBehind) {
+    @Override
+    public boolean run(Conditions conditions) {
+        if (!conditions.isPagingBehind() && !work.state.retention().isEnding()) {
             runner.run();
         }
         boolean more = work.run();

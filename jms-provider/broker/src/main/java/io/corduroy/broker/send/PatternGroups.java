@@ -70,7 +70,7 @@ final class PatternGroups {
     private int partitionOf(String pattern) {
         DestinationName name = new DestinationName(DestinationName.Kind.TOPIC, pattern);
         List<Integer> configured =
-                QueueLayout.partitionsIn(journal.configured(name).layout());
+                QueueLayout.partitionsIn(journal.settings.configured(name).layout());
         return configured.isEmpty() ? QueueLayout.GATHERING_PARTITION : configured.get(0);
     }
 

@@ -13,6 +13,7 @@ import io.corduroy.broker.destination.ExceededLimit;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.journal.PartitionContext;
 import io.corduroy.broker.limit.MemoryLimits;
+import io.corduroy.broker.port.LeaderTask;
 import io.corduroy.broker.port.LogKind;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.SendRecipients;
@@ -37,7 +38,7 @@ import io.corduroy.protocol.message.ForeignHeader;
 import org.jspecify.annotations.Nullable;
 
 /** Opens producers, and validates, deduplicates, appends and confirms their sends. */
-public final class SendHandler {
+public final class SendHandler implements LeaderTask {
     private static final String REFUSED_BEFORE = "the first attempt of this send was rejected";
 
     private final int partition;
@@ -166,12 +167,14 @@ public final class SendHandler {
         return progress != null && blocked.hasSkipped(client, progress, transaction);
     }
 
-    /** Resumes the blocked producers for which there is room; called once per turn. */
-    public void unblock() {
+    /** Resumes the blocked producers for which there is room. */
+    @Override
+    public boolean run(Conditions conditions) {
         blocked.run();
+        return false;
     }
 
-    /** When {@link #unblock} is due without any other event. */
+    @Override
     public long nextDueMs() {
         return blocked.nextDueMs();
     }

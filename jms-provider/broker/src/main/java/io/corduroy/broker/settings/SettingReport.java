@@ -45,11 +45,6 @@ public final class SettingReport {
         configuredSources = resolver.configuredSources(name);
     }
 
-    /** The settings that the destination would get without a command. */
-    public DestinationSettings resolved() {
-        return resolved;
-    }
-
     /**
      * The settings that the configuration would give another value. One that a command may have set is listed only if the
      * configuration names it: a built-in default is no reason to change it.

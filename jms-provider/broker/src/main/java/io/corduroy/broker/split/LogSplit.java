@@ -200,7 +200,7 @@ public final class LogSplit {
             }
             state.onCheckpointed(snapshot);
         }
-        log.setSpaceScarce(true); // so that it keeps none for reuse
+        log.space().setScarce(true); // so that it keeps none for reuse
         RestoredLog.maintain(log, nowMs);
     }
 

@@ -118,11 +118,6 @@ public final class TransientChanges {
         }
     }
 
-    /** Returns such messages and counts their deliveries. */
-    public void release(Subscription subscription, LaneRange range, long dueMs) {
-        release(subscription, range, dueMs, 0);
-    }
-
     /** The same, with their {@link Subscription#releaser}. */
     public void release(Subscription subscription, LaneRange range, long dueMs, long releaser) {
         requireTransient(subscription, range);

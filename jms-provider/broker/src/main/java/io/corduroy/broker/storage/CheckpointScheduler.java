@@ -140,8 +140,9 @@ final class CheckpointScheduler {
         if (running != null) {
             return;
         }
-        StateSnapshot snapshot =
-                state.checkpoint(!failedBefore && log.admission() == Admission.OPEN && !log.isShortOfSpace());
+        StateSnapshot snapshot = state.checkpoint(!failedBefore
+                && log.admission() == Admission.OPEN
+                && !log.space().isShort());
         if (log.beginCheckpoint(withHistory(snapshot))) {
             running = snapshot;
             savedFindings = state.audit().findingCount();

@@ -51,12 +51,12 @@ public final class FollowerApplier {
             if (maintenance.mustWaitForPaging()) {
                 return; // the end of the checkpoint starts another turn
             }
-            RecordBatch batch = log.cached(log.appliedPosition());
+            RecordBatch batch = log.reader().cached(log.appliedPosition());
             if (batch == null) { // written before the restart, or evicted
                 reading = true;
                 shell.submitRead(
                         LogKind.DURABLE,
-                        log.read(log.appliedPosition(), state.tuning().get(Threshold.LOG_BYTES_PER_STEP)));
+                        log.reader().read(log.appliedPosition(), state.tuning().get(Threshold.LOG_BYTES_PER_STEP)));
             } else {
                 state.apply(batch);
                 log.onApplied(batch);

@@ -7,21 +7,21 @@ import io.corduroy.log.PartitionLog;
 public record LogLiveness(PartitionLog log) implements LiveRecordCounter {
     @Override
     public void addLive(long batchPosition) {
-        log.addLive(batchPosition);
+        log.live().add(batchPosition);
     }
 
     @Override
     public void addLive(long batchPosition, int count) {
-        log.addLive(batchPosition, count);
+        log.live().add(batchPosition, count);
     }
 
     @Override
     public void removeLive(long batchPosition) {
-        log.removeLive(batchPosition);
+        log.live().remove(batchPosition);
     }
 
     @Override
     public boolean removeLive(long lowestPosition, long highestPosition, long count) {
-        return log.removeLive(lowestPosition, highestPosition, count);
+        return log.live().remove(lowestPosition, highestPosition, count);
     }
 }

@@ -53,10 +53,6 @@ public final class LogMaintenance {
         return transientRelocation.run() || more;
     }
 
-    public boolean isWaitingForTime() {
-        return relocation.isWaitingForTime() || transientRelocation.isWaitingForTime();
-    }
-
     /** When to relocate the next portion. */
     public long nextRelocationMs() {
         return Math.min(relocation.nextDueMs(), transientRelocation.nextDueMs());
@@ -86,8 +82,8 @@ public final class LogMaintenance {
                                 logs.durable().config().reserveSegmentBytes() / ROUNDS_PER_RESERVE_SEGMENT)
                         : INTERVAL_BYTES);
         nextRoundMs = journal.nowMs() + INTERVAL_MS;
-        logs.durable().setSpaceWantedElsewhere(shell.isOutOfSpace());
-        logs.durable().setSpaceScarce(shell.isSpaceScarce());
+        logs.durable().space().setWantedElsewhere(shell.isOutOfSpace());
+        logs.durable().space().setScarce(shell.isSpaceScarce());
         checkpointing.consider(journal.nowMs(), journal.space.isInUse() || journal.space.needsSpaceFreed());
         mirrors.update();
         begin(LogKind.DURABLE);

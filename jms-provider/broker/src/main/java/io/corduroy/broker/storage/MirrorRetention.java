@@ -27,7 +27,7 @@ public final class MirrorRetention {
 
     /** Whether a mirror at a position can continue. It reads its last batch again, to compare the two logs. */
     public static boolean canContinue(PartitionLog log, long position) {
-        return position > 0 && log.hasAllFrom(position - 1);
+        return position > 0 && log.reader().hasAllFrom(position - 1);
     }
 
     /** Whether a position differs enough from the recorded one. */

@@ -286,7 +286,7 @@ final class RecordRelocator {
     }
 
     /** Whether {@link #run} has throttled work left. */
-    boolean isWaitingForTime() {
+    private boolean isWaitingForTime() {
         return phase == Phase.SURVEYING || phase == Phase.WALKING || (phase == Phase.COPYING && !reading);
     }
 
@@ -378,7 +378,7 @@ final class RecordRelocator {
             if (allowanceBytes <= 0) {
                 return false;
             }
-            RecordBatch stored = log.cached(next.position());
+            RecordBatch stored = log.reader().cached(next.position());
             Found ofStream = stored != null && KafkaBatchRecord.isIn(stored) ? entryOfWhole(stored) : null;
             if (stored != null && ofStream != null) {
                 return appendWhole(ofStream, stored);

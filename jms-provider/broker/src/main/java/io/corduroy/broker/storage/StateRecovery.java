@@ -99,7 +99,7 @@ public final class StateRecovery {
                         + " counts " + segment.liveRecords() + " live records, but " + needed[i] + " are needed");
             }
             for (long surplus = segment.liveRecords() - needed[i]; surplus > 0; surplus--) {
-                log.removeLive(segment.basePosition());
+                log.live().remove(segment.basePosition());
             }
         }
     }

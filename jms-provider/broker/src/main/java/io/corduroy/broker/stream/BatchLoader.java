@@ -55,18 +55,18 @@ final class BatchLoader {
     /** A batch as it is stored. */
     @Nullable
     RecordBatch stored(long position) {
-        return log.cached(position);
+        return log.reader().cached(position);
     }
 
     boolean isCached(long position) {
-        return log.isCached(position) || log.isDecoded(position);
+        return log.reader().isCached(position) || log.reader().isDecoded(position);
     }
 
     /** Starts to decode the batch of an offset, if it is a Kafka batch in the cache. */
     void decodeAhead(Lane lane, long fromOffset) {
         long offset = lane.nextRetained(fromOffset);
-        RecordBatch batch = offset < 0 ? null : log.peek(lane.positionOf(offset));
-        if (batch != null && KafkaBatchRecord.isIn(batch) && !log.isDecoded(batch.position())) {
+        RecordBatch batch = offset < 0 ? null : log.reader().peek(lane.positionOf(offset));
+        if (batch != null && KafkaBatchRecord.isIn(batch) && !log.reader().isDecoded(batch.position())) {
             dispatcher.awaitRead(() -> {}, Streams.LANE, batch.position(), false);
         }
     }
@@ -91,7 +91,7 @@ final class BatchLoader {
                         && room > 0
                         && pendingReads < dispatcher.tuning().get(Threshold.MAX_PENDING_READS);
                 batches.advance()) {
-            RecordBatch loaded = log.peek(batches.position());
+            RecordBatch loaded = log.reader().peek(batches.position());
             if (loaded == null && !dispatcher.isLoading(Streams.LANE, batches.position())) {
                 if (sequential) {
                     readOnwards(batches.position());
@@ -108,7 +108,8 @@ final class BatchLoader {
     /** Reads everything from a batch on, but not what the next sequential read has loaded. */
     private void readOnwards(long position) {
         Long next = starts.higher(position);
-        boolean stops = next != null && (dispatcher.isLoading(Streams.LANE, next) || log.isCached(next));
+        boolean stops = next != null
+                && (dispatcher.isLoading(Streams.LANE, next) || log.reader().isCached(next));
         int bytes = (int) Math.min(readAheadBytes, next != null && stops ? next - position : Long.MAX_VALUE);
         if (starts.add(position)) {
             startsByAge.add(position);
@@ -121,16 +122,16 @@ final class BatchLoader {
                 Streams.LANE,
                 position,
                 position + Math.max(1, bytes),
-                () -> shell.submitRead(LogKind.DURABLE, log.read(position, bytes, bytes)));
+                () -> shell.submitRead(LogKind.DURABLE, log.reader().read(position, bytes, bytes)));
         pendingReads++;
     }
 
     /** Lets the cache drop the batches that a response has covered, unless they also hold much of other destinations. */
     void pass(StreamBatches served) {
         for (; served.hasBatch(); served.advance()) {
-            RecordBatch batch = served.isWhole() ? log.peek(served.position()) : null;
+            RecordBatch batch = served.isWhole() ? log.reader().peek(served.position()) : null;
             if (batch != null && WantedBatches.isDense(served.bytes(), batch.lengthBytes())) {
-                log.pass(batch.position());
+                log.reader().pass(batch.position());
             }
         }
     }

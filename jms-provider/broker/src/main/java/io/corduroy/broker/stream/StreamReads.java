@@ -329,7 +329,7 @@ public final class StreamReads {
         if (read.transfer == null) {
             return false;
         }
-        ReadTask task = log.transfer(read.transfer);
+        ReadTask task = log.reader().transfer(read.transfer);
         transfers.put(task, read);
         shell.submitRead(LogKind.DURABLE, task);
         return true;

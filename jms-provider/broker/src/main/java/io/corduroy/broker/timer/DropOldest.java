@@ -70,7 +70,7 @@ public final class DropOldest {
             begun = true;
             state.transientChanges().watchOverflowing(toCheck::add);
         }
-        if (journal.isAltering()) { // the limit may be about to rise
+        if (journal.unapplied.isAltering()) { // the limit may be about to rise
             return false;
         }
         int atMost = state.tuning().get(Threshold.ENTRIES_PER_STEP);

@@ -38,7 +38,9 @@ public final class DueMessages {
 
     /** By the wall clock; {@link PartitionTimers#NEVER} while it waits for the log. */
     long nextDueMs() {
-        return releasing || pendingReads > 0 || journal.isDeletingDelayed() ? PartitionTimers.NEVER : state.nextDueMs();
+        return releasing || pendingReads > 0 || journal.unapplied.isDeletingDelayed()
+                ? PartitionTimers.NEVER
+                : state.nextDueMs();
     }
 
     void run() {

@@ -1,12 +1,13 @@
 package io.corduroy.broker.timer;
 
 import io.corduroy.broker.journal.Journal;
+import io.corduroy.broker.port.LeaderTask;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.broker.tuning.Threshold;
 
 /** Runs a partition's time-based work. The leader decides by its clock and logs the decisions as records. */
-public final class PartitionTimers {
+public final class PartitionTimers implements LeaderTask {
     public static final long NEVER = Long.MAX_VALUE;
 
     private final PartitionState state;
@@ -40,12 +41,8 @@ public final class PartitionTimers {
         this.due = due;
     }
 
-    /**
-     * Runs a bounded part of the work that is due.
-     *
-     * @return whether more work is ready
-     */
-    public boolean run() {
+    @Override
+    public boolean run(Conditions conditions) {
         long wallClockMs = journal.wallClockMs();
         boolean more = redelivery.run(state.tuning().get(Threshold.TIMED_PER_TURN));
         due.run();
@@ -71,6 +68,7 @@ public final class PartitionTimers {
     }
 
     /** When work is next due by the monotonic clock, or {@link #NEVER}. */
+    @Override
     public long nextDueMs() {
         return journal.whenWallClockReaches(
                 Math.min(Math.min(due.nextDueMs(), state.nextTransientDueMs()), redelivery.nextDueMs()));

@@ -40,7 +40,7 @@ public final class RetentionSweep {
 
     /** Starts or continues a sweep; returns whether more work is ready. */
     boolean run() {
-        if (appending || journal.isAltering() || !begin()) {
+        if (appending || journal.unapplied.isAltering() || !begin()) {
             return false;
         }
         int last = Math.min(destinations.length, swept + state.tuning().get(Threshold.ITEMS_PER_STEP));

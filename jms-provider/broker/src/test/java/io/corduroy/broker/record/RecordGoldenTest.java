@@ -76,7 +76,7 @@ class RecordGoldenTest {
         add("CHUNK head", write.chunkHead(7, 300, 129));
         add("CHUNKS_DROPPED", write.chunksDropped(7, 300));
         add("RELOCATED head of a piece", write.relocatedHead(RelocatedRecord.CHUNK, 7, 129, 300, 0));
-        add("LET_GO", write.letGo(7, new int[] {4, 9}, new long[] {300, 1}));
+        add("RETENTION_ADVANCED", write.letGo(7, new int[] {4, 9}, new long[] {300, 1}));
         BranchId branch = new BranchId(131_077, new byte[] {(byte) 0xaa, (byte) 0xbb}, new byte[] {1, 2, 3});
         add("BRANCH_PREPARED", write.branchPrepared(300, 1_700_000_000_000L, List.of(2, 3), branch));
         add("BRANCH_PREPARED in part", write.branchPartlyPrepared(300, 1_700_000_000_000L, List.of(2, 3), branch));

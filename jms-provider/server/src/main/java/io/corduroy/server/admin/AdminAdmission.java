@@ -1,7 +1,7 @@
 package io.corduroy.server.admin;
 
 import io.corduroy.broker.admin.AdminBudget;
-import io.corduroy.broker.admin.FairQueue;
+import io.corduroy.broker.collection.FairQueue;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
 import io.corduroy.protocol.AdminArgument;

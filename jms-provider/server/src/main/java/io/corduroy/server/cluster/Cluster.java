@@ -8,11 +8,9 @@ import io.corduroy.log.OpenedLog;
 import io.corduroy.log.storage.Storage;
 import io.corduroy.metadata.ClusterImage;
 import io.corduroy.metadata.ClusterImage.Partition;
-import io.corduroy.metadata.PartitionCounts;
 import io.corduroy.metadata.ReplicaPlacement;
 import io.corduroy.metadata.Report;
 import io.corduroy.protocol.MetadataImage;
-import io.corduroy.protocol.MetadataImage.PartitionInfo;
 import io.corduroy.replication.PeerMessage;
 import io.corduroy.replication.Release;
 import io.corduroy.replication.ReplicaConfig;
@@ -85,7 +83,7 @@ public final class Cluster implements AutoCloseable {
     /** The metadata on the disk at the start, committed or not. */
     private final ClusterImage found;
 
-    private final MissedLeaders missedLeaders = new MissedLeaders();
+    private final LeaderRoutes routes;
     private final ClusterGrowth growth;
     private final RemoteBackupLogs distantLogs;
     private final ClusterEnvironment.Watch watch;
@@ -96,9 +94,6 @@ public final class Cluster implements AutoCloseable {
 
     private volatile ClusterImage image = ClusterImage.EMPTY;
 
-    /** That image with the leaders that it has missed, for clients and for messages to partitions. */
-    private volatile ClusterImage routes = ClusterImage.EMPTY;
-
     private volatile String clientAddress = "";
     private volatile boolean leaving;
     private volatile boolean ready = true;
@@ -106,8 +101,6 @@ public final class Cluster implements AutoCloseable {
     private volatile BiConsumer<Integer, ByteBuffer> tunnels = (from, note) -> {};
     /** Whether the cluster has excluded this node. */
     private final AtomicBoolean excluded = new AtomicBoolean();
-
-    private volatile Consumer<MetadataImage> whenChanged = changed -> {};
 
     /** Opens a partition's logs and creates its engine. */
     public interface Opening {
@@ -142,6 +135,7 @@ public final class Cluster implements AutoCloseable {
         zone = config.get(Settings.NODE_ZONE);
         this.router = router;
         runners = new CopyOnWriteArrayList<>(initial);
+        routes = new LeaderRoutes(node, router, runners);
         int hashModulus = router.counts().hashModulus();
         Map<Integer, ListenAddress> nodes = config.get(Settings.CLUSTER_NODES);
         List<Integer> numbers = List.copyOf(new TreeMap<>(nodes).keySet());
@@ -216,7 +210,7 @@ public final class Cluster implements AutoCloseable {
 
             @Override
             public Optional<LogHolder> leaderOf(int partition) {
-                Partition known = routes.partitions().get(partition);
+                Partition known = routes.of(partition);
                 int leader = known == null ? ClusterImage.NOBODY : known.leader();
                 return leader < 0 || leader == node ? Optional.empty() : Optional.of(distantLogs.of(leader));
             }
@@ -326,7 +320,7 @@ public final class Cluster implements AutoCloseable {
 
     /** Forwards a message to a partition's remote leader. Returns true if another node leads it or it has no leader. */
     private boolean tell(int partition, PartitionMessage message) {
-        Partition addressee = routes.partitions().get(partition);
+        Partition addressee = routes.of(partition);
         if (addressee == null || addressee.leader() == node) {
             return false;
         }
@@ -373,7 +367,7 @@ public final class Cluster implements AutoCloseable {
         MetadataImage reported = image();
         growth.onImage(newer);
         image = newer;
-        updateRoutes();
+        routes.update(newer);
         peers.onImage(newer);
         replicas.onImage(newer);
         noteLevels(before, newer);
@@ -381,31 +375,16 @@ public final class Cluster implements AutoCloseable {
             GrowthRequests.spareNodesNotice(newer).ifPresent(LOG::info);
         }
         formerMembership.warningOn(newer).ifPresent(LOG::warn);
-        tellClientsIfChanged(reported);
+        routes.tellClientsIfChanged(reported);
         desk.onImage(newer);
     }
 
     private void lookForMissedLeaders() {
         LoopTasks.schedule(runners.get(0).loop(), MissedLeaders.LOOK_MS, this::lookForMissedLeaders);
-        if (missedLeaders.look(image, monitor::servingLeader)) {
+        if (routes.missedLeaders.look(image, monitor::servingLeader)) {
             MetadataImage reported = image();
-            updateRoutes();
-            tellClientsIfChanged(reported);
-        }
-    }
-
-    private void updateRoutes() {
-        routes = missedLeaders.addTo(image);
-        for (PartitionRunner runner : runners) {
-            Partition partition = routes.partitions().get(runner.number());
-            runner.onLeader(partition != null && partition.leader() >= 0 && partition.leader() != node);
-        }
-    }
-
-    private void tellClientsIfChanged(MetadataImage reported) {
-        MetadataImage now = image();
-        if (!now.partitions().equals(reported.partitions())) {
-            whenChanged.accept(now);
+            routes.update(image);
+            routes.tellClientsIfChanged(reported);
         }
     }
 
@@ -526,32 +505,12 @@ public final class Cluster implements AutoCloseable {
 
     /** The metadata for clients: each partition's leader and its address. */
     public MetadataImage image() {
-        return forClients(routes);
-    }
-
-    /** Lists all active partitions, even those that the metadata does not describe yet. */
-    private MetadataImage forClients(ClusterImage from) {
-        PartitionCounts counts = router.counts();
-        List<PartitionInfo> infos = new ArrayList<>();
-        for (int number = 1; number <= counts.active(); number++) {
-            Partition partition = from.partitions().get(number);
-            ClusterImage.Node leader = partition == null ? null : from.nodes().get(partition.leader());
-            infos.add(
-                    partition == null
-                            ? new PartitionInfo(number, ClusterImage.NOBODY, "", 0, 0)
-                            : new PartitionInfo(
-                                    partition.number(),
-                                    partition.leader(),
-                                    leader == null ? "" : leader.clientAddress(),
-                                    partition.epoch(),
-                                    partition.logId()));
-        }
-        return new MetadataImage(from.position(), infos, counts.hashModulus());
+        return routes.forClients();
     }
 
     /** Sets the listener for changes of {@link #image()}. It runs on an event loop and must not block. */
     public void whenImageChanges(Consumer<MetadataImage> listener) {
-        whenChanged = listener;
+        routes.whenChanged = listener;
     }
 
     /** Publishes the {@code host:port} at which clients reach this node. */

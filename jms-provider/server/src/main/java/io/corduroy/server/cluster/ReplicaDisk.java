@@ -95,7 +95,7 @@ final class ReplicaDisk {
                 ReadTask.Result result = task.run(lease::reserve);
                 onLoop(() -> {
                     try {
-                        then.accept(() -> log.onRead(result));
+                        then.accept(() -> log.reader().onRead(result));
                     } finally {
                         lease.release();
                     }
@@ -107,7 +107,7 @@ final class ReplicaDisk {
                 lease.release();
                 LOG.debug("partition {}: a read for a follower failed; the log may have been truncated", partition, e);
                 onLoop(() -> then.accept(() -> {
-                    log.onReadFailed(task);
+                    log.reader().onReadFailed(task);
                     DamageLocation.of(e).ifPresent(damaged);
                 }));
             }

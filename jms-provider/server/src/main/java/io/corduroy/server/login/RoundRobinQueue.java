@@ -1,8 +1,9 @@
 package io.corduroy.server.login;
 
-import java.util.ArrayDeque;
-import java.util.LinkedHashMap;
+import io.corduroy.broker.collection.FairQueue;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -14,9 +15,10 @@ final class RoundRobinQueue<T> {
     private final int maxOfPeer;
     private final int maxInAll;
 
-    /** In these maps, the first one is next. */
-    private final Map<String, Map<String, ArrayDeque<T>>> waiting = new LinkedHashMap<>();
+    /** Has a peer's name once for each of its tasks. */
+    private final FairQueue<String> peers = new FairQueue<>();
 
+    private final Map<String, FairQueue<T>> byPeer = new HashMap<>();
     private int size;
 
     /** For tasks without a user. */
@@ -36,41 +38,25 @@ final class RoundRobinQueue<T> {
 
     /** Returns false if too many wait already. */
     synchronized boolean offer(String peer, String user, T task) {
-        Map<String, ArrayDeque<T>> ofPeer = waiting.getOrDefault(peer, new LinkedHashMap<>());
-        ArrayDeque<T> ofUser = ofPeer.getOrDefault(user, new ArrayDeque<>(1));
-        if (size >= maxInAll
-                || ofUser.size() >= maxOfUser
-                || ofPeer.values().stream().mapToInt(ArrayDeque::size).sum() >= maxOfPeer) {
+        FairQueue<T> ofPeer = byPeer.getOrDefault(peer, new FairQueue<>());
+        if (size >= maxInAll || ofPeer.sizeOf(user) >= maxOfUser || peers.sizeOf(peer) >= maxOfPeer) {
             return false;
         }
-        ofUser.add(task);
-        ofPeer.putIfAbsent(user, ofUser);
-        waiting.putIfAbsent(peer, ofPeer);
+        ofPeer.add(user, task);
+        byPeer.put(peer, ofPeer);
+        peers.add(peer, peer);
         size++;
         return true;
     }
 
     /** Takes the task whose turn it is. */
     synchronized Optional<T> poll() {
-        if (waiting.isEmpty()) {
+        if (peers.isEmpty()) {
             return Optional.empty();
         }
-        Map.Entry<String, Map<String, ArrayDeque<T>>> peer = takeFirst(waiting);
-        Map.Entry<String, ArrayDeque<T>> user = takeFirst(peer.getValue());
-        T task = user.getValue().remove();
-        if (!user.getValue().isEmpty()) {
-            peer.getValue().put(user.getKey(), user.getValue()); // behind all others
-        }
-        if (!peer.getValue().isEmpty()) {
-            waiting.put(peer.getKey(), peer.getValue());
-        }
+        String peer = peers.remove();
+        FairQueue<T> ofPeer = Objects.requireNonNull(peers.sizeOf(peer) == 0 ? byPeer.remove(peer) : byPeer.get(peer));
         size--;
-        return Optional.of(task);
-    }
-
-    private static <V> Map.Entry<String, V> takeFirst(Map<String, V> map) {
-        Map.Entry<String, V> first = Map.Entry.copyOf(map.entrySet().iterator().next());
-        map.remove(first.getKey());
-        return first;
+        return Optional.of(ofPeer.remove());
     }
 }

@@ -60,21 +60,6 @@ public final class NodeMetrics implements AutoCloseable {
     }
 
     /**
-     * Starts sampling. The first sample waits for the first request or two seconds, because registering MBeans would be
-     * a tenth of the node's startup work.
-     *
-     * @param source takes a snapshot; called on the metrics thread
-     * @param jmxPlace distinguishes the nodes of one process in MBean names; empty disables JMX
-     * @param httpPort loopback port for the text format; 0 disables it
-     * @throws IOException if the port cannot be bound, or the Prometheus registry cannot be loaded
-     */
-    public static NodeMetrics start(
-            Supplier<CompletableFuture<NodeSnapshot>> source, Optional<String> jmxPlace, int httpPort)
-            throws IOException {
-        return start(source, List::of, jmxPlace, httpPort, ScrapeCheck.OPEN);
-    }
-
-    /**
      * The same with problems, which stay current while a stalled event loop holds up the snapshots.
      *
      * @param problems must not block

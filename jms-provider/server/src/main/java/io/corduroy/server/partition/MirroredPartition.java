@@ -97,13 +97,13 @@ final class MirroredPartition {
             throw new IOException("partition " + number + " has no committed bytes up to position "
                     + (position + lengthBytes) + " on this node");
         }
-        RangeRead task = log.readRange(position, lengthBytes);
+        RangeRead task = log.reader().readRange(position, lengthBytes);
         CompletableFuture<ByteBuffer> read = new CompletableFuture<>();
         readers.submit(() -> {
             Runnable outcome = outcome(task, read);
             LoopTasks.queue(turns.loop, () -> {
                 if (log == turns.log) {
-                    log.onRangeRead(task);
+                    log.reader().onRangeRead(task);
                 }
                 outcome.run();
             });

@@ -42,7 +42,7 @@ class ReplicaDiskTest {
         log.onFlushed(Objects.requireNonNull(log.takeFlush()).run());
         List<Long> held = new ArrayList<>();
 
-        disk.read(log, log.read(0, 1), damage -> {}, outcome -> {
+        disk.read(log, log.reader().read(0, 1), damage -> {}, outcome -> {
             outcome.run();
             held.add(threads.readMemory().usedBytes());
         });

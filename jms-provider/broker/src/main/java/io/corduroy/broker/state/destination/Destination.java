@@ -303,16 +303,6 @@ public final class Destination implements LaneOwner {
         discardingCount += change;
     }
 
-    /** The same without their bytes. */
-    public void addDiscarding(long change) {
-        addDiscarding(change, 0);
-    }
-
-    /** The number of those messages. */
-    public long discardingCount() {
-        return discardingCount;
-    }
-
     /** Number of messages that only retention keeps. */
     public long retainedCount() {
         long count = 0;

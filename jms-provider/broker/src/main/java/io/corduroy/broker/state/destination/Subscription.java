@@ -260,11 +260,6 @@ public final class Subscription {
         });
     }
 
-    /** The {@link MessageKey} of each message that has a {@link #releasedCount}. */
-    public long[] releasedKeys() {
-        return deliveryCounts.sortedKeys();
-    }
-
     /** The fingerprint of the session that last released a message with a {@link #releasedCount}; 0 if it is unknown. */
     public long releaser(int lane, long sequence) {
         return deliveryCounts.tag(MessageKey.of(lane, sequence));

@@ -67,9 +67,4 @@ public final class DuplicateDetector {
     public int count() {
         return durable.count() + transientWindow.count();
     }
-
-    boolean wouldGrow(Destination destination, int lane) {
-        return (LaneStore.isTransient(lane) ? transientWindow : durable)
-                .wouldGrow(destination.id(), destination.settings().duplicateIds());
-    }
 }

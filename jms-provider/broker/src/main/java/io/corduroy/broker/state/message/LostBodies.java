@@ -95,7 +95,7 @@ public final class LostBodies {
         body.open = false;
         for (Chunk each : chunks.values()) {
             body.add(each.position, each.recordIndex, each.lengthBytes);
-            log.addLive(each.position);
+            log.live().add(each.position);
         }
         large.restore(body);
         return body;
@@ -137,8 +137,8 @@ public final class LostBodies {
             if (skipped < lastRead.size()) {
                 lastRead = lastRead.subList(skipped, lastRead.size());
             } else {
-                ReadTask.Result read = log.read(position, READ_BYTES).run();
-                log.onRead(read);
+                ReadTask.Result read = log.reader().read(position, READ_BYTES).run();
+                log.reader().onRead(read);
                 lastRead = new ArrayList<>(read.batches());
             }
         } catch (IOException e) {

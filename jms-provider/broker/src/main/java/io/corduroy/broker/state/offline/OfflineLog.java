@@ -55,8 +55,8 @@ public final class OfflineLog {
 
     private RecordBatch batch(long position) throws IOException {
         if (last == null || last.position() != position) {
-            ReadTask.Result read = log.read(position, 0).run();
-            log.onRead(read);
+            ReadTask.Result read = log.reader().read(position, 0).run();
+            log.reader().onRead(read);
             RecordBatch stored = read.batches().get(0);
             last = KafkaBatchRecord.isIn(stored)
                     ? kafka.orElseThrow(() -> new IOException("reading this log needs the Kafka module"))

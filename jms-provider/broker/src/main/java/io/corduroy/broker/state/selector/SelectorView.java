@@ -89,11 +89,6 @@ public final class SelectorView implements MessageView {
         return decoded(selector, encoded.properties(selector.identifiers()));
     }
 
-    /** This view, or a quicker one if many identifiers are going to be read. */
-    public MessageView reading(Set<String> identifiers) {
-        return reading(identifiers, Tuning.DEFAULTS);
-    }
-
     /** The same with other thresholds. */
     public MessageView reading(Set<String> identifiers, Tuning tuning) {
         if (identifiers.size() <= tuning.get(Threshold.FEW_IDENTIFIERS)) {

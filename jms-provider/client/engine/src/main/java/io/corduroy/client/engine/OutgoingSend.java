@@ -21,9 +21,6 @@ abstract sealed class OutgoingSend permits PendingSend, PendingChunk {
         return true;
     }
 
-    /** The size of the message or chunk. */
-    abstract int bytes();
-
     final boolean isDone() {
         return done;
     }

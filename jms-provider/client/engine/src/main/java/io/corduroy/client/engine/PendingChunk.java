@@ -21,11 +21,6 @@ final class PendingChunk extends OutgoingSend {
     }
 
     @Override
-    public int bytes() {
-        return chunk.bytes().remaining();
-    }
-
-    @Override
     public boolean isTransient() {
         return !chunk.persistent();
     }

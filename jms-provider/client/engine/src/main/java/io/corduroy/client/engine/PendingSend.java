@@ -46,11 +46,6 @@ final class PendingSend extends OutgoingSend {
     }
 
     @Override
-    public int bytes() {
-        return request.message().remaining();
-    }
-
-    @Override
     public boolean isMoot() {
         return transaction.map(TransactionState::isOver).orElse(false);
     }

@@ -67,18 +67,4 @@ public record Route(PartitionSet partitionSet, int own, int ownQueuePartition, b
     public boolean isPartitioned() {
         return partitionSet.size() > 1;
     }
-
-    /**
-     * The partition for a message, unless the layout is explicit.
-     *
-     * @param groupId JMSXGroupID, empty if it has none
-     */
-    public int partitionFor(String groupId) {
-        return groupId.isEmpty() || !isPartitioned() ? own : partitionSet.partitionOfGroup(groupId);
-    }
-
-    /** The partition for messages with a duplicate ID, the same for all sessions. */
-    public int partitionForDuplicates() {
-        return partitionSet.partitions().get(0);
-    }
 }

@@ -122,11 +122,6 @@ public final class JmsExceptions {
         };
     }
 
-    /** Whether the request may have taken effect although no response arrived. */
-    public static boolean isOutcomeUnknown(JMSException exception) {
-        return OUTCOME_UNKNOWN.equals(exception.getErrorCode());
-    }
-
     public static JMSException withCause(JMSException exception, Exception cause) {
         exception.initCause(cause);
         exception.setLinkedException(cause);

@@ -85,11 +85,6 @@ public final class CoreInput {
         return bytes.order(ByteOrder.LITTLE_ENDIAN).asCharBuffer().toString();
     }
 
-    @Nullable
-    String readNullableText() throws MalformedFrameException {
-        return readBoolean() ? readText() : null;
-    }
-
     /** The length in characters, then one of three encodings. */
     String readString() throws MalformedFrameException {
         int chars = readInt();

@@ -225,10 +225,10 @@ final class ReplicationChecker {
     /** The membership by which a leader counts a quorum: the newest in its log, committed or not. */
     private static @Nullable Membership voting(Committed known, PartitionLog ofLeader) {
         Membership voting = known.membership;
-        RecordBatch next = ofLeader.cached(known.endPosition);
+        RecordBatch next = ofLeader.reader().cached(known.endPosition);
         while (next != null) {
             voting = membership(next).orElse(voting);
-            next = ofLeader.cached(next.endPosition());
+            next = ofLeader.reader().cached(next.endPosition());
         }
         return voting;
     }
@@ -269,17 +269,17 @@ final class ReplicationChecker {
     }
 
     private static @Nullable RecordBatch batch(PartitionLog log, long position) {
-        RecordBatch cached = log.cached(position);
+        RecordBatch cached = log.reader().cached(position);
         if (cached != null) {
             return cached;
         }
-        ReadTask task = log.read(position, 1);
+        ReadTask task = log.reader().read(position, 1);
         try {
             return task.run().batches().get(0);
         } catch (IOException e) {
             return null; // disk fault; retried later
         } finally {
-            log.onReadFailed(task); // leaves the log's cache unchanged
+            log.reader().onReadFailed(task); // leaves the log's cache unchanged
         }
     }
 

@@ -54,11 +54,11 @@ final class MirrorComparison {
     }
 
     private static ByteBuffer bytes(PartitionLog log, SegmentInfo range) throws IOException {
-        RangeRead read = log.readRange(range.basePosition(), (int) (range.endPosition() - range.basePosition()));
+        RangeRead read = log.reader().readRange(range.basePosition(), (int) (range.endPosition() - range.basePosition()));
         try {
             return read.run();
         } finally {
-            log.onRangeRead(read);
+            log.reader().onRangeRead(read);
         }
     }
 }

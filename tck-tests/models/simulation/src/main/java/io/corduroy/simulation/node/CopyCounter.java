@@ -17,7 +17,7 @@ final class CopyCounter {
 
     /** Call it after each turn. It looks at the sealed batches that are not yet applied, since those are in memory. */
     void look(PartitionLog log) {
-        RecordBatch batch = log.peek(Math.max(seenPosition, log.appliedPosition()));
+        RecordBatch batch = log.reader().peek(Math.max(seenPosition, log.appliedPosition()));
         while (batch != null && batch.endPosition() <= log.sealedPosition()) {
             for (int i = 1; i < batch.recordCount(); i++) {
                 int before = typeOf(batch.record(i - 1));
@@ -26,7 +26,7 @@ final class CopyCounter {
                 }
             }
             seenPosition = batch.endPosition();
-            batch = log.peek(seenPosition);
+            batch = log.reader().peek(seenPosition);
         }
     }
 

@@ -1,4 +1,4 @@
-package io.corduroy.broker.admin;
+package io.corduroy.broker.collection;
 
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
@@ -12,12 +12,15 @@ import java.util.Map;
 public final class FairQueue<T> {
     private final Map<String, ArrayDeque<T>> byUser = new LinkedHashMap<>();
 
-    /** An empty queue. */
-    public FairQueue() {}
-
     /** Adds a request behind the others of its user. */
     public void add(String user, T request) {
         byUser.computeIfAbsent(user, any -> new ArrayDeque<>()).add(request);
+    }
+
+    /** How many requests of a user wait. */
+    public int sizeOf(String user) {
+        ArrayDeque<T> requests = byUser.get(user);
+        return requests == null ? 0 : requests.size();
     }
 
     /** Whether nothing waits. */

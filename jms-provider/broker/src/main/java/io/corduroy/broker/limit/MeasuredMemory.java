@@ -8,7 +8,7 @@ import java.util.function.Supplier;
  * leader knows it at once. A measurement walks the state; it is repeated only when the work admitted since the last
  * one could have filled the pool, or when time has passed.
  */
-final class MemoryPool {
+final class MeasuredMemory {
     /** The last eighth is for small users, so that one large user does not lock the others out. */
     private static final int RESERVE_PART = 8;
     /** Near the limit, this part of it is admitted between two measurements. */
@@ -37,7 +37,7 @@ final class MemoryPool {
     private long thisTurnBytes;
     private long unappliedBytes;
 
-    MemoryPool(long limitBytes, Supplier<Usage> measurement) {
+    MeasuredMemory(long limitBytes, Supplier<Usage> measurement) {
         this.limitBytes = limitBytes;
         this.measurement = measurement;
     }
