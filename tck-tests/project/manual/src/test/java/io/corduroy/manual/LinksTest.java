@@ -100,6 +100,7 @@ class LinksTest {
                 "docs/architecture.md",
                 "docs/contributing.md",
                 "docs/performance.md",
+                "jms-provider/README.md",
                 "jms-provider/paths.md",
                 "tck-tests/README.md",
                 "tck-tests/release.md"
