@@ -207,13 +207,13 @@ final class PartitionComponents {
                 placement,
                 effects::hashModulus,
                 (to, notice) -> shell.toPartition(to, new PartitionMessage.Topics(partition, notice)));
-        groups = new GroupCoordinator(context, placement, deletedTopics, replication::mayHandOut);
+        groups = new GroupCoordinator(context, placement, deletedTopics, replication::mayDispatch);
         kafka = new KafkaTransactions(
                 context,
                 groups,
                 limits.memory,
                 (to, step) -> shell.toPartition(to, new PartitionMessage.Kafka(partition, step)),
-                replication::mayHandOut);
+                replication::mayDispatch);
         administration = new AdminRequestHandler(
                 context,
                 clients,

@@ -561,7 +561,7 @@ public final class PartitionEngine {
         }
 
         @Override
-        public boolean mayHandOut() {
+        public boolean mayDispatch() {
             return true;
         }
 

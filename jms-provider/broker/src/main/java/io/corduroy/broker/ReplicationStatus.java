@@ -15,7 +15,7 @@ public interface ReplicationStatus extends ReplicaView {
      * Whether messages may be dispatched now: another replica may have become leader while this process was paused.
      * Checked on every turn.
      */
-    boolean mayHandOut();
+    boolean mayDispatch();
 
     /**
      * The replica's data for a checkpoint. Its first byte is 0, which distinguishes it from the partition's state.

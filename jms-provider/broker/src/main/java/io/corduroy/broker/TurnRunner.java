@@ -147,7 +147,7 @@ final class TurnRunner implements LeaderTask.Conditions {
 
     @Override
     public boolean mayDispatch() {
-        return replication.mayHandOut();
+        return replication.mayDispatch();
     }
 
     void onTimer() {

@@ -180,7 +180,7 @@ class ClusterLevelTest {
                     }
 
                     @Override
-                    public boolean mayHandOut() {
+                    public boolean mayDispatch() {
                         return true;
                     }
 

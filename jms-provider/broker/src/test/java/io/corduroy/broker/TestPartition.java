@@ -273,7 +273,7 @@ final class TestPartition implements PartitionShell {
         }
 
         @Override
-        public boolean mayHandOut() {
+        public boolean mayDispatch() {
             return !cutOff;
         }
 

@@ -12,7 +12,10 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Follows the node's certificates by the listeners' own rule, so a failed renewal still shows the previous expiry. */
+/**
+ * Reports when the certificates in use expire. It reloads them as the listeners do, so after a failed renewal it still
+ * reports the previous certificate.
+ */
 final class NodeCertificates {
 
     private final Map<String, ReloadingTls> byListener = new TreeMap<>();

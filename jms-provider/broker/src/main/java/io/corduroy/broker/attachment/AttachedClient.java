@@ -77,7 +77,7 @@ public final class AttachedClient {
     public boolean attaching;
     public boolean detaching;
 
-    /** It was detached while disconnected, without a goodbye. */
+    /** It was detached while disconnected, and did not close its connection first. */
     public boolean vanished;
 
     /** The client returned after its grace period, so other consumers may hold its messages. */

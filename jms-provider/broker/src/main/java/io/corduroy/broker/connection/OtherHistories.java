@@ -8,8 +8,9 @@ import io.corduroy.protocol.frame.ServerFrame;
 import java.util.Optional;
 
 /**
- * Recognizes clients whose sequences mean other messages here (decisions/0041). A client can claim any number, so a refusal
- * affects only that client.
+ * Refuses clients that were attached to another history of the log, such as the one before a restore, because their
+ * sequences would name other messages here (decisions/0041). A client can claim any number, so a refusal affects only
+ * that client.
  */
 final class OtherHistories {
     private static final String RESTORED = "the broker's data was restored to an earlier state, so this connection"

@@ -5,8 +5,9 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Gives consumers without credit their turn. Such a <i>watcher</i> is told of a message, and the others leave one message for each watcher
- * that was told. They leave the last ones, so a backlog never waits, and one message does not wake all watchers.
+ * Gives consumers without credit their turn. Such a consumer, a <i>watcher</i>, is notified of a message, and one
+ * message is held for each notified watcher. Only the last messages of a backlog are held, so other consumers go on
+ * with the rest.
  */
 final class ConsumerNotifier {
     /** How long a message waits for a watcher that does not respond. */

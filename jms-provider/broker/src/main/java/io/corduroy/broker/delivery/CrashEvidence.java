@@ -5,7 +5,8 @@ import io.corduroy.protocol.LaneRange;
 import java.util.List;
 
 /**
- * Which of one consumer's messages its application has seen, should its client crash. {@link PoisonMessageDetector} decides by it.
+ * Records which of a consumer's messages its application has seen. If the client crashes, {@link PoisonMessageDetector}
+ * decides from this which message may be the cause.
  */
 final class CrashEvidence {
     private static final long NONE = -1;

@@ -8,7 +8,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The waits of one subscription: for reservations and, on one alarm, for suspects, the memory limit and recalls. */
+/**
+ * Tracks what a subscription's dispatch waits for. Reservations hold messages back, and one alarm serves suspected
+ * poison messages, the memory limit and recalls.
+ */
 final class DispatchTimers {
     private static final Logger LOG = LoggerFactory.getLogger(DispatchTimers.class);
 

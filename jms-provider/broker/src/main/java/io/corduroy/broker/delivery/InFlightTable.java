@@ -4,7 +4,7 @@ import io.corduroy.broker.collection.LongKeyTable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Maps a subscription's in-flight messages, by {@link io.corduroy.broker.state.destination.MessageKey#of}, to their holder and
+ * Maps a subscription's in-flight messages, by {@link io.corduroy.broker.collection.MessageKey#of}, to their holder and
  * group, which are stored in {@code objects} and {@code longs}.
  */
 final class InFlightTable extends LongKeyTable {

@@ -22,13 +22,13 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The admission step. It finds the backlogs that a message will enter: its destination, that one's subscriptions, the matching
- * wildcard topics, and the queues that are bound to any of those. The message needs room in all of them, and gets the strongest
- * durability among them. {@link ArrivalKind} says what happens at a limit.
+ * Checks a message against the limits of every backlog that it will enter: its destination, that destination's
+ * subscriptions, the matching wildcard topics, and the queues that are bound to any of those. The message needs room in
+ * all of them, and gets the strongest durability among them. {@link ArrivalKind} says what happens at a limit.
  *
- * <p>Unapplied sends count, so that concurrent producers cannot exceed a limit, and so do delayed messages. The sends of a
- * transaction count from its commit. Only the subscriptions that a message reaches judge it, and only they count it. A message is refused only on what is known to wait: where that is still being counted, a
- * send waits for the result.
+ * <p>Delayed messages count, and so do unapplied sends, so that concurrent producers cannot exceed a limit. The sends
+ * of a transaction count from its commit. A subscription counts only the messages that its selector accepts. While a
+ * backlog is still being counted, a send waits for the result and is not refused on an estimate.
  */
 public final class AdmissionControl {
     /** After this long, sends go on while a large backlog's bytes are still being counted. */

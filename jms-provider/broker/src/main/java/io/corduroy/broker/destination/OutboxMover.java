@@ -35,9 +35,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Moves to queues on other partitions. A move within the partition puts the messages into an outbox, a queue whose {@code
- * dead-letter-queue} setting names the target, and the {@code Forwarder} empties it. The outbox is the only durable state,
- * so a new leader simply continues.
+ * Moves messages to queues on other partitions. They first move within this partition into an outbox, which is a queue
+ * whose {@code dead-letter-queue} setting names the target. The {@code Forwarder} then empties the outbox. It is the
+ * only durable state, so a new leader simply continues.
  */
 public final class OutboxMover implements LeaderTask {
     private static final Logger LOG = LoggerFactory.getLogger(OutboxMover.class);

@@ -413,7 +413,7 @@ public final class Journal {
 
     // Early responses
 
-    /** Whether client and producer numbers may be handed out before their records are committed. */
+    /** Whether client and producer numbers may be assigned before their records are committed. */
     public boolean mayRegisterEarly() {
         return state.allowsEarlyRegistrations() && state.epoch() == log.epoch() && !isWaitingForSpace();
     }

@@ -366,7 +366,7 @@ final class BlockedProducers {
                 left--) {
             ExceededLimit full = callIfRoom(line, line.waiting.iterator().next());
             if (full != null) {
-                // The room for a large message may never come, as behind one that nobody takes.
+                // The room for a large message may never come, for example behind a message that no consumer takes.
                 if (!full.provisional()
                         && line.called.isEmpty()
                         && line.isAtStandstill(full.waitingBytes(), journal.nowMs())) {

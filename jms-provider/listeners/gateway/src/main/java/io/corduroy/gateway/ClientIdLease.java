@@ -11,12 +11,13 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One connection's hold on its client's name. Its login replaces an earlier connection of the same client and user, and waits for
- * one that is closing, on any node. On the socket's loop, apart from the methods of {@link ConnectionRegistry.Member}.
+ * Reserves a client ID for one connection. A login replaces an earlier connection of the same client and user, and
+ * waits for one that is closing on any node. It runs on the socket's loop, except for the methods of {@link
+ * ConnectionRegistry.Member}.
  */
 final class ClientIdLease implements ConnectionRegistry.Member {
-    /** How long a client's goodbye may take longer to arrive than its next login. */
-    private static final int GOODBYE_MS = 500;
+    /** How long a login waits for the previous connection to close. */
+    private static final int CLOSE_WAIT_MS = 500;
 
     private static final int OTHER_NODES_MS = 5_000;
 
@@ -110,7 +111,7 @@ final class ClientIdLease implements ConnectionRegistry.Member {
             if (!closing && claim != null && claim.isOfSameClient(later)) {
                 socket.close("the client has reconnected");
             } else {
-                LoopTasks.schedule(socket.loop(), GOODBYE_MS, () -> {
+                LoopTasks.schedule(socket.loop(), CLOSE_WAIT_MS, () -> {
                     if (!closing) {
                         stays.complete(Nothing.NOTHING);
                     }

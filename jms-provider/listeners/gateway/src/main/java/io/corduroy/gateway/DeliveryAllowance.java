@@ -1,8 +1,8 @@
 package io.corduroy.gateway;
 
 /**
- * How many unsettled messages a receiver may hold. That is its share of the node's memory, unless the client settles only when it has
- * received more. No protocol says so, and therefore a receiver gets more when it has been quiet for unusually long.
+ * Limits how many unsettled messages a receiver may hold, normally to its part of the node's memory. Some clients
+ * acknowledge only full batches, so the limit is raised when acknowledgments stop for unusually long.
  */
 final class DeliveryAllowance {
     /** Other receivers may free memory. It exceeds the 300 ms after which a lazy client of Classic acknowledges. */

@@ -6,8 +6,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Room beyond their shares, which a node lends to a few receivers at a time. If it were divided among all, none might get enough to
- * complete a batch. Any thread.
+ * Memory that a node lends to a few receivers at a time, beyond their {@link DeliveryAllowance}. If it were divided
+ * among all receivers, none might get enough to complete a batch. Thread-safe.
  */
 final class DeliveryReserve {
     private static final Logger LOG = LoggerFactory.getLogger(DeliveryReserve.class);

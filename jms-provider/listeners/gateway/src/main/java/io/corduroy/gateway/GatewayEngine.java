@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A connection's engine. Passes its events to the senders and receivers. */
+/** Runs the client engine of one connection, and passes its events to the connection's senders and receivers. */
 final class GatewayEngine extends EngineHost {
     private static final Logger LOG = LoggerFactory.getLogger(GatewayEngine.class);
 

@@ -91,7 +91,7 @@ public abstract class StreamSocket implements LinkHandler<ByteBuffer>, GatewayCo
     /** Closes the consumers as the protocol's own last frame does. */
     protected void closeConsumers() {}
 
-    /** The client has said goodbye below the protocol, so the end of the socket is no crash. */
+    /** The client has closed the layer below the protocol, so the end of the socket is no crash. */
     public void onCleanClose() {
         leaves = true;
     }

@@ -600,7 +600,7 @@ final class ReplicatedPartition implements ReplicaOutbox, ReplicationStatus, Rep
     }
 
     @Override
-    public boolean mayHandOut() {
+    public boolean mayDispatch() {
         return replica != null && replica.isServing(nowNs());
     }
 

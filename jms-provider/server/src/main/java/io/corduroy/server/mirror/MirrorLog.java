@@ -128,7 +128,7 @@ final class MirrorLog implements ReplicationStatus {
     }
 
     @Override
-    public boolean mayHandOut() {
+    public boolean mayDispatch() {
         return false;
     }
 

@@ -50,7 +50,7 @@ final class EngineTurns {
         }
 
         @Override
-        public boolean mayHandOut() {
+        public boolean mayDispatch() {
             return this == STANDALONE;
         }
     }
@@ -210,7 +210,7 @@ final class EngineTurns {
 
     /** Whether the engine leads, and no other node can have become leader. */
     boolean isConfirmedLeader() {
-        return engine != null && failure == null && engine.isLeading() && role.mayHandOut();
+        return engine != null && failure == null && engine.isLeading() && role.mayDispatch();
     }
 
     /** Whether the engine leads a partition that is fenced for a switch to a mirror. */

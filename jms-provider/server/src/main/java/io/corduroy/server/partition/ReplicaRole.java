@@ -20,7 +20,7 @@ public interface ReplicaRole {
     boolean isServing();
 
     /** Whether it may dispatch: it is certain that no other node has become leader. */
-    boolean mayHandOut();
+    boolean mayDispatch();
 
     /** Offers a failure to the replica. If it returns true, it has dropped the engine and will open a new one. */
     default boolean recoversFrom(Throwable failure) {

@@ -88,7 +88,7 @@ class PartitionStopTest {
         }
 
         @Override
-        public boolean mayHandOut() {
+        public boolean mayDispatch() {
             return false;
         }
 

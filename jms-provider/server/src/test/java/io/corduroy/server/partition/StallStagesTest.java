@@ -178,7 +178,7 @@ class StallStagesTest {
         }
 
         @Override
-        public boolean mayHandOut() {
+        public boolean mayDispatch() {
             return false;
         }
 

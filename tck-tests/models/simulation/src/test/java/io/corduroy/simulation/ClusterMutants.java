@@ -40,8 +40,8 @@ final class ClusterMutants {
         }
 
         @Override
-        public boolean mayHandOut() {
-            return right.mayHandOut();
+        public boolean mayDispatch() {
+            return right.mayDispatch();
         }
 
         @Override
@@ -63,7 +63,7 @@ final class ClusterMutants {
         return hearing((right, log) -> new Hearsay(right, log) {
             @Override
             public long commitPosition() {
-                return right.mayHandOut() ? log.fsyncedPosition() : right.commitPosition();
+                return right.mayDispatch() ? log.fsyncedPosition() : right.commitPosition();
             }
         });
     }
@@ -72,7 +72,7 @@ final class ClusterMutants {
         return hearing((right, log) -> new Hearsay(right, log) {
             @Override
             public long commitPosition() {
-                return right.mayHandOut() ? right.commitPosition() : log.writtenPosition();
+                return right.mayDispatch() ? right.commitPosition() : log.writtenPosition();
             }
         });
     }
@@ -80,7 +80,7 @@ final class ClusterMutants {
     static ClusterMutant dispatchesWithoutALease() {
         return hearing((right, log) -> new Hearsay(right, log) {
             @Override
-            public boolean mayHandOut() {
+            public boolean mayDispatch() {
                 return true;
             }
         });

@@ -55,7 +55,7 @@ record ByteGrants(PendingRequests requests, EngineOutbox outbox, IntConsumer onL
         }
     }
 
-    /** Passes over a queue partition that is yielding its credit, which could not use a loan. */
+    /** Skips a queue partition that is yielding its credit, which could not use a loan. */
     private void lend(ReceiveWindow window) {
         window.borrowers.removeIf(each -> !each.bytes.needsLoan(window.queuePartitions()) || !isReachable(each));
         while (true) {

@@ -23,7 +23,7 @@ record SessionConsumers(
         ClientOptions options,
         int sessionId) {
 
-    /** Many consumers are opened for one message, and what else they have prefetched is sent again. */
+    /** Start with a small prefetch, because many consumers close after one message. */
     private static final int FIRST_BYTES = 128 << 10;
 
     CorduroyConsumer open(@Nullable Destination destination, SubscriptionSpec subscription, @Nullable String selector)

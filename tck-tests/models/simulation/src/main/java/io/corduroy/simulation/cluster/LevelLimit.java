@@ -18,8 +18,8 @@ record LevelLimit(ReplicationStatus replica, World world) implements Replication
     }
 
     @Override
-    public boolean mayHandOut() {
-        return replica.mayHandOut();
+    public boolean mayDispatch() {
+        return replica.mayDispatch();
     }
 
     @Override

@@ -145,7 +145,7 @@ final class ReplicationChecker {
         }
         opening.commitPosition = commit;
         opening.appliedPosition = applied;
-        if (opening.replica.mayHandOut()) {
+        if (opening.replica.mayDispatch()) {
             judgeServing(partition, commit);
         }
         compareCommitted(partition, opening);
@@ -166,7 +166,7 @@ final class ReplicationChecker {
         for (Machine machine : cluster.machines()) {
             WatchedReplica other = machine.partition(partition.number);
             Opening opening = other == null || other == partition ? null : other.opening();
-            if (opening != null && opening.replica.mayHandOut()) {
+            if (opening != null && opening.replica.mayDispatch()) {
                 world.violated(partition + " serves, and so does node " + machine.number);
             }
         }
@@ -174,7 +174,7 @@ final class ReplicationChecker {
 
     /** Checks that a partition that dispatches a message holds the lease. */
     void onDeliver(WatchedReplica partition, Opening opening) {
-        if (!opening.replica.mayHandOut()) {
+        if (!opening.replica.mayDispatch()) {
             world.violated(partition + " hands out messages without a lease");
         }
         judgeServing(partition, opening.replica.commitPosition());

@@ -54,7 +54,8 @@ final class MirrorComparison {
     }
 
     private static ByteBuffer bytes(PartitionLog log, SegmentInfo range) throws IOException {
-        RangeRead read = log.reader().readRange(range.basePosition(), (int) (range.endPosition() - range.basePosition()));
+        RangeRead read =
+                log.reader().readRange(range.basePosition(), (int) (range.endPosition() - range.basePosition()));
         try {
             return read.run();
         } finally {

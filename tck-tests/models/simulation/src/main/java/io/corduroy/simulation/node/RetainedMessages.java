@@ -56,8 +56,9 @@ final class RetainedMessages {
     private RecordBatch batch(long position) {
         RecordBatch batch = log.reader().cached(position);
         try {
-            RecordBatch stored =
-                    batch == null ? log.reader().read(position, 1).run().batches().get(0) : batch;
+            RecordBatch stored = batch == null
+                    ? log.reader().read(position, 1).run().batches().get(0)
+                    : batch;
             return KafkaBatchRecord.isIn(stored)
                     ? new KafkaBatchExpansion(StoredBatches.DECODER.orElseThrow()).decode(stored)
                     : stored;
