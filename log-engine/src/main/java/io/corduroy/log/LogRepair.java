@@ -139,4 +139,22 @@ public final class LogRepair {
     private static boolean isSameBatch(ByteBuffer stored, ByteBuffer intact) {
         return stored.getInt() == intact.getInt() || stored.equals(intact);
     }
+
+    /**
+     * Like {@link PartitionLog#open}, but first discards everything after a position, which may be torn in any way.
+     *
+     * @param position a batch boundary that was fsynced, and that no checkpoint is beyond
+     */
+    public static OpenedLog openUpTo(Storage storage, LogConfig config, long position) throws IOException {
+        if (storage.list().stream()
+                .anyMatch(name -> FileNames.isSegment(name) && FileNames.segmentBase(name) <= position)) {
+            Truncation.announce(storage, position);
+        }
+        return PartitionLog.open(storage, config);
+    }
+
+    /** Frees the space that a log's directory keeps for a checkpoint. The log takes it back when there is room. */
+    public static void releaseReserve(Storage directory) throws IOException {
+        new CheckpointReserve(directory, 0).release();
+    }
 }

@@ -87,19 +87,6 @@ public final class PartitionLog {
         return new LogRecovery(storage, config, true).run();
     }
 
-    /**
-     * Like {@link #open}, but first discards everything after a position, which may be torn in any way.
-     *
-     * @param position a batch boundary that was fsynced, and that no checkpoint is beyond
-     */
-    public static OpenedLog openUpTo(Storage storage, LogConfig config, long position) throws IOException {
-        if (storage.list().stream()
-                .anyMatch(name -> FileNames.isSegment(name) && FileNames.segmentBase(name) <= position)) {
-            Truncation.announce(storage, position);
-        }
-        return open(storage, config);
-    }
-
     /** The unresolved truncation that {@link #openReplica} made or found. */
     public Optional<CutMarker> cutMarker() {
         return Optional.ofNullable(cutMarker);
@@ -386,11 +373,6 @@ public final class PartitionLog {
     /** Position after the last sealed batch. Batches below it are available from the {@link #reader}. */
     public long sealedPosition() {
         return tail.sealedEnd();
-    }
-
-    /** Frees the space that a log's directory keeps for a checkpoint. The log takes it back when there is room. */
-    public static void releaseReserve(Storage directory) throws IOException {
-        new CheckpointReserve(directory, 0).release();
     }
 
     // Live records

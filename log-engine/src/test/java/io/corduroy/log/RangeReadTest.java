@@ -126,7 +126,7 @@ class RangeReadTest {
 
         assertThatThrownBy(() -> PartitionLog.open(disk.storage(), SMALL)).isInstanceOf(CorruptLogException.class);
         List<String> kept = new ArrayList<>();
-        PartitionLog.openUpTo(disk.storage(), SMALL, cut).replay(batch -> kept.addAll(Driver.texts(batch)));
+        LogRepair.openUpTo(disk.storage(), SMALL, cut).replay(batch -> kept.addAll(Driver.texts(batch)));
 
         assertThat(kept).isEqualTo(TEXTS.subList(0, 5));
     }

@@ -13,6 +13,7 @@ import io.corduroy.harness.StompClient;
 import io.corduroy.server.Node;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.login.Authenticator;
+import io.corduroy.server.port.ListenerProtocol;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;
@@ -126,8 +127,9 @@ class AmqpAndStompSecurityTest {
             assertThat(amqp(node).authenticate("PLAIN", "\0ann\0x")).isEqualTo(SaslCode.SYS_TEMP);
             assertThat(stomp(node).tryConnect("1.2", "login:ann").text()).contains("try again later");
 
-            sendAndLeave(node.amqpAddress().orElseThrow(), plain("eve"));
-            sendAndLeave(node.stompAddress().orElseThrow(), "CONNECT\nlogin:eve\n\n\0".getBytes(UTF_8));
+            sendAndLeave(node.address(ListenerProtocol.AMQP).orElseThrow(), plain("eve"));
+            sendAndLeave(
+                    node.address(ListenerProtocol.STOMP).orElseThrow(), "CONNECT\nlogin:eve\n\n\0".getBytes(UTF_8));
             late.complete(Authenticator.Verdict.REJECTED);
 
             awaitAudit("DENIED", "eve");
@@ -357,7 +359,8 @@ class AmqpAndStompSecurityTest {
 
     private AmqpClient amqp(Node node, Socket socket) throws IOException {
         clients.add(socket);
-        return new AmqpClient(socket, SecuredNode.socketOf(node.amqpAddress().orElseThrow()));
+        return new AmqpClient(
+                socket, SecuredNode.socketOf(node.address(ListenerProtocol.AMQP).orElseThrow()));
     }
 
     private AmqpClient amqp(Node node, String user, String container) throws IOException {
@@ -373,7 +376,7 @@ class AmqpAndStompSecurityTest {
 
     private StompClient stomp(Node node, Socket socket) throws IOException {
         clients.add(socket);
-        socket.connect(SecuredNode.socketOf(node.stompAddress().orElseThrow()));
+        socket.connect(SecuredNode.socketOf(node.address(ListenerProtocol.STOMP).orElseThrow()));
         return new StompClient(socket);
     }
 

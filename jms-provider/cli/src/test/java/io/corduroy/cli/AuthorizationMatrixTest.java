@@ -19,6 +19,7 @@ import io.corduroy.protocol.InvalidArgumentException;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.mirror.MirrorRequest;
 import io.corduroy.server.mirror.SourceLink;
+import io.corduroy.server.port.ListenerProtocol;
 import io.corduroy.transport.loop.Loops;
 import jakarta.jms.Connection;
 import jakarta.jms.DeliveryMode;
@@ -228,7 +229,7 @@ class AuthorizationMatrixTest {
     private String commitOverKafka(String user) throws InterruptedException {
         Map<String, Object> config = Map.of(
                 "bootstrap.servers",
-                server.node.kafkaAddress().orElseThrow(),
+                server.node.address(ListenerProtocol.KAFKA).orElseThrow(),
                 "security.protocol",
                 "SASL_PLAINTEXT",
                 "sasl.mechanism",
@@ -372,8 +373,8 @@ class AuthorizationMatrixTest {
         Session owner = connection("admin").createSession();
         owner.createSharedDurableConsumer(owner.createTopic("app.a"), "global");
         check("join a durable subscription", "", user -> {
-            try (Connection unnamed = new JmsConnectionFactory(
-                            "amqp://" + server.node.amqpAddress().orElseThrow())
+            try (Connection unnamed = new JmsConnectionFactory("amqp://"
+                            + server.node.address(ListenerProtocol.AMQP).orElseThrow())
                     .createConnection(user, SecuredNode.PASSWORD)) {
                 Session session = unnamed.createSession();
                 session.createSharedDurableConsumer(session.createTopic("app.a"), "global");
@@ -455,7 +456,8 @@ class AuthorizationMatrixTest {
 
     @Test
     void messagingThroughWebSocket() throws Exception {
-        String url = "amqpws://" + server.node.webSocketAddress().orElseThrow();
+        String url =
+                "amqpws://" + server.node.address(ListenerProtocol.WEBSOCKET).orElseThrow();
         for (String user : users) {
             connections.put(GATEWAY + user, server.connectQpid(url, user, SecuredNode.PASSWORD));
             connections.put(
@@ -501,9 +503,10 @@ class AuthorizationMatrixTest {
     }
 
     private String stompAs(String user, String password, String... frames) throws IOException {
-        int port = SecuredNode.socketOf(
-                        (stompUsesWebSocket ? server.node.webSocketAddress() : server.node.stompAddress())
-                                .orElseThrow())
+        int port = SecuredNode.socketOf((stompUsesWebSocket
+                                ? server.node.address(ListenerProtocol.WEBSOCKET)
+                                : server.node.address(ListenerProtocol.STOMP))
+                        .orElseThrow())
                 .getPort();
         try (StompClient client =
                 stompUsesWebSocket ? new StompClient(new WebSocketClient(port)) : new StompClient(port)) {
@@ -667,7 +670,8 @@ class AuthorizationMatrixTest {
     }
 
     private String openWireUrl() {
-        return "tcp://" + server.node.openWireAddress().orElseThrow() + "?jms.watchTopicAdvisories=false";
+        return "tcp://" + server.node.address(ListenerProtocol.OPENWIRE).orElseThrow()
+                + "?jms.watchTopicAdvisories=false";
     }
 
     @Test

@@ -8,6 +8,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.corduroy.harness.Await;
 import io.corduroy.server.Node;
+import io.corduroy.server.port.ListenerProtocol;
 import jakarta.jms.Connection;
 import jakarta.jms.Destination;
 import jakarta.jms.JMSException;
@@ -82,7 +83,7 @@ class CoreSecurityTest {
     void aCertificateNamesTheUser(@TempDir Path directory) throws Exception {
         try (Node node = Node.start(CertificateLogins.config(directory).withAssignment(CORE))) {
             node.listen();
-            String plain = "tcp://" + node.artemisAddress().orElseThrow() + "?";
+            String plain = "tcp://" + node.address(ListenerProtocol.ARTEMIS).orElseThrow() + "?";
             String trusting = plain + "sslEnabled=true&verifyHost=false" + store("trust", "listener.p12");
 
             assertThatThrownBy(() -> new ActiveMQJMSConnectionFactory(plain + "callTimeout=1000").createConnection())

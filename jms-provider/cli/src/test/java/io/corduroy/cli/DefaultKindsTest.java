@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.corduroy.harness.StompClient;
+import io.corduroy.server.port.ListenerProtocol;
 import jakarta.jms.JMSException;
 import java.io.IOException;
 import org.junit.jupiter.api.AfterAll;
@@ -33,7 +34,8 @@ class DefaultKindsTest {
     }
 
     private static StompClient connect() throws IOException {
-        return new StompClient(SecuredNode.socketOf(server.node.stompAddress().orElseThrow())
+        return new StompClient(SecuredNode.socketOf(
+                                server.node.address(ListenerProtocol.STOMP).orElseThrow())
                         .getPort())
                 .connect("1.2", "login:ada", "passcode:" + SecuredNode.PASSWORD);
     }

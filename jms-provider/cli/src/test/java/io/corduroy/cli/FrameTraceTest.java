@@ -8,6 +8,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.corduroy.harness.StompClient;
 import io.corduroy.harness.TokenIssuer;
+import io.corduroy.server.port.ListenerProtocol;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
@@ -232,15 +233,16 @@ class FrameTraceTest {
     }
 
     private StompClient stomp(String password) throws IOException {
-        int port =
-                SecuredNode.socketOf(server.node.stompAddress().orElseThrow()).getPort();
+        int port = SecuredNode.socketOf(
+                        server.node.address(ListenerProtocol.STOMP).orElseThrow())
+                .getPort();
         return new StompClient(port).connect("1.2", "login:admin", "passcode:" + password);
     }
 
     private Map<String, Object> kafka(String password) {
         return Map.of(
                 "bootstrap.servers",
-                server.node.kafkaAddress().orElseThrow(),
+                server.node.address(ListenerProtocol.KAFKA).orElseThrow(),
                 "security.protocol",
                 "SASL_PLAINTEXT",
                 "sasl.mechanism",

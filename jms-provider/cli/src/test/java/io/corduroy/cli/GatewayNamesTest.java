@@ -7,6 +7,7 @@ import io.corduroy.client.AdminConnection;
 import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.harness.StompClient;
 import io.corduroy.protocol.AdminVerb;
+import io.corduroy.server.port.ListenerProtocol;
 import jakarta.jms.Connection;
 import jakarta.jms.Destination;
 import jakarta.jms.InvalidDestinationException;
@@ -39,7 +40,8 @@ class GatewayNamesTest {
     }
 
     private static StompClient stomp(SecuredNode server) throws IOException {
-        return new StompClient(SecuredNode.socketOf(server.node.stompAddress().orElseThrow())
+        return new StompClient(SecuredNode.socketOf(
+                                server.node.address(ListenerProtocol.STOMP).orElseThrow())
                         .getPort())
                 .connect("1.2", "login:ada", "passcode:" + SecuredNode.PASSWORD, "client-id:stomp");
     }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.corduroy.harness.OpenWireClient;
 import io.corduroy.server.Node;
+import io.corduroy.server.port.ListenerProtocol;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSSecurityException;
 import jakarta.jms.MessageConsumer;
@@ -61,7 +62,8 @@ class OpenWireSecurityTest {
     @ValueSource(booleans = {false, true})
     void thePasswordIsCheckedAndTheSenderCannotBeForged(boolean populated) throws Exception {
         try (SecuredNode server = new SecuredNode(LISTENER, "login.populate-user-id=" + populated)) {
-            String url = "tcp://" + server.node.openWireAddress().orElseThrow();
+            String url =
+                    "tcp://" + server.node.address(ListenerProtocol.OPENWIRE).orElseThrow();
             for (String each : List.of(url, "failover:" + url)) {
                 ActiveMQConnectionFactory factory = new ActiveMQConnectionFactory(each);
 
@@ -82,7 +84,7 @@ class OpenWireSecurityTest {
                     "acl grant user:ann manage --on own",
                     "acl enable");
             ActiveMQConnectionFactory factory = new ActiveMQConnectionFactory(
-                    "tcp://" + server.node.openWireAddress().orElseThrow());
+                    "tcp://" + server.node.address(ListenerProtocol.OPENWIRE).orElseThrow());
             try (ActiveMQConnection ann = (ActiveMQConnection) factory.createConnection("ann", SecuredNode.PASSWORD)) {
                 ann.start();
                 Session session = ann.createSession();
@@ -116,7 +118,7 @@ class OpenWireSecurityTest {
                     "acl grant user:ann manage --on queue:*",
                     "acl enable");
             ActiveMQConnectionFactory factory = new ActiveMQConnectionFactory(
-                    "tcp://" + server.node.openWireAddress().orElseThrow());
+                    "tcp://" + server.node.address(ListenerProtocol.OPENWIRE).orElseThrow());
             try (ActiveMQConnection ann = (ActiveMQConnection) factory.createConnection("ann", SecuredNode.PASSWORD)) {
                 assertThatThrownBy(() -> ann.destroyDestination(new ActiveMQQueue(name)))
                         .hasMessageContaining("by its own name");
@@ -131,7 +133,7 @@ class OpenWireSecurityTest {
         try (Node node = Node.start(CertificateLogins.config(directory).withAssignment(LISTENER))) {
             node.listen();
             ActiveMQSslConnectionFactory factory = new ActiveMQSslConnectionFactory(
-                    "ssl://" + node.openWireAddress().orElseThrow());
+                    "ssl://" + node.address(ListenerProtocol.OPENWIRE).orElseThrow());
             factory.setTrustStore(KEYS.resolve("listener.p12").toString());
             factory.setTrustStorePassword(STORE_PASSWORD);
             assertThatThrownBy(() -> sender(factory.createConnection())).isInstanceOf(JMSSecurityException.class);
@@ -214,7 +216,9 @@ class OpenWireSecurityTest {
 
     private static OpenWireClient connect(SecuredNode server) throws IOException {
         return new OpenWireClient(
-                SecuredNode.socketOf(server.node.openWireAddress().orElseThrow()), 0);
+                SecuredNode.socketOf(
+                        server.node.address(ListenerProtocol.OPENWIRE).orElseThrow()),
+                0);
     }
 
     private static ConnectionInfo login(OpenWireClient withIdOf, String user, String clientId) {

@@ -196,9 +196,9 @@ class ReferenceTest {
             {"Subscriptions of a topic", "broker.command.RequestLimits.MAX_SUBSCRIPTIONS_PER_TOPIC"},
             {"Nesting depth of an ObjectMessage", "client.message.AllocationLimits.MAX_DEPTH"},
             {"Bytes in an XA global transaction ID or branch qualifier", "protocol.BranchId.MAX_HALF_BYTES"},
-            {"Prepared transactions per partition", "broker.transaction.Transactions.MAX_PREPARED"},
+            {"Prepared transactions per partition", "broker.transaction.TransactionHandler.MAX_PREPARED"},
             {"Heuristic outcomes per partition", "broker.transaction.XABranches.HEURISTIC_AT_MOST"},
-            {"Duplicate IDs per partition", "broker.state.DuplicateWindow.MAX_TOTAL"},
+            {"Duplicate IDs per partition", "broker.state.duplicate.DuplicateWindow.MAX_TOTAL"},
             {"Participants of a transaction", "protocol.codec.Limits.PARTITIONS"},
             {
                 "Administrative, group and XA recovery requests in progress per connection",
@@ -208,7 +208,7 @@ class ReferenceTest {
             {"Pending authentications per node", "server.login.PasswordChecks.MAX_WAITING"},
             {"Pending authentications per client host", "server.login.PasswordChecks.MAX_WAITING_OF_HOST"},
             {"Bytes per line for `message send --lines`", "server.text.TextLines.MAX_LINE_BYTES"},
-            {"Bytes of a BytesMessage shown by `message peek`", "cli.MessageBody.MAX_PREVIEW_BYTES"}
+            {"Bytes of a BytesMessage shown by `message peek`", "cli.message.MessageBody.MAX_PREVIEW_BYTES"}
         };
         for (String[] limit : fixed) {
             page.row(limit[0], String.format(Locale.ROOT, "%,d", ((Number) constant(limit[1])).longValue()));

@@ -11,6 +11,7 @@ import io.corduroy.server.Node;
 import io.corduroy.server.config.ListenAddress;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.login.Users;
+import io.corduroy.server.port.ListenerProtocol;
 import io.corduroy.transport.LocalPorts;
 import jakarta.jms.Connection;
 import java.io.IOException;
@@ -101,7 +102,7 @@ class RefusedConnectionsTest {
     @Test
     void aKafkaClientInARetryLoopIsLoggedTenTimes() throws Exception {
         try (Node node = Node.start(plain().withAssignment("kafka.address=127.0.0.1:0"))) {
-            int port = node.kafkaAddress()
+            int port = node.address(ListenerProtocol.KAFKA)
                     .flatMap(ListenAddress::parse)
                     .orElseThrow()
                     .port();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.corduroy.harness.StompClient;
+import io.corduroy.server.port.ListenerProtocol;
 import jakarta.jms.Connection;
 import jakarta.jms.DeliveryMode;
 import jakarta.jms.JMSException;
@@ -133,8 +134,9 @@ class RepeatedDeliveryTest {
 
     @Test
     void theGatewayDelaysEachRepeatByOneMorePeriod() throws Exception {
-        int port =
-                SecuredNode.socketOf(server.node.stompAddress().orElseThrow()).getPort();
+        int port = SecuredNode.socketOf(
+                        server.node.address(ListenerProtocol.STOMP).orElseThrow())
+                .getPort();
         try (StompClient stomp = new StompClient(port)) {
             stomp.connect("1.2", "login:ada", "passcode:" + SecuredNode.PASSWORD);
             stomp.send(queue, "a", PERIOD + ":20", REPEAT + ":2", "expires:" + (System.currentTimeMillis() + LIFE_MS));
@@ -167,8 +169,8 @@ class RepeatedDeliveryTest {
 
     @Test
     void aFailoverClientAlsoStoresAllOrNone() throws JMSException {
-        String url =
-                "failover:(tcp://" + server.node.openWireAddress().orElseThrow() + ")?jms.watchTopicAdvisories=false";
+        String url = "failover:(tcp://"
+                + server.node.address(ListenerProtocol.OPENWIRE).orElseThrow() + ")?jms.watchTopicAdvisories=false";
         try (Connection connection = new ActiveMQConnectionFactory(url).createConnection("ada", SecuredNode.PASSWORD)) {
             checkAllOrNone(connection.createSession());
         }

@@ -10,6 +10,7 @@ import io.corduroy.server.login.Authentication;
 import io.corduroy.server.login.Authenticator;
 import io.corduroy.server.login.Authenticators;
 import io.corduroy.server.login.Identity;
+import io.corduroy.server.port.ListenerProtocol;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
 import java.io.IOException;
@@ -108,14 +109,14 @@ public final class SecuredNode implements AutoCloseable {
 
     /** The same through ActiveMQ Classic's client. */
     Connection connectOpenWire(String user, String password) throws JMSException {
-        String address = "tcp://" + node.openWireAddress().orElseThrow()
+        String address = "tcp://" + node.address(ListenerProtocol.OPENWIRE).orElseThrow()
                 + "?jms.watchTopicAdvisories=false&jms.clientID=" + UUID.randomUUID();
         return started(new ActiveMQConnectionFactory(address).createConnection(user, password));
     }
 
     /** The same through Qpid JMS. */
     Connection connectAmqp(String user, String password) throws JMSException {
-        return connectQpid("amqp://" + node.amqpAddress().orElseThrow(), user, password);
+        return connectQpid("amqp://" + node.address(ListenerProtocol.AMQP).orElseThrow(), user, password);
     }
 
     Connection connectQpid(String server, String user, String password) throws JMSException {
@@ -131,7 +132,8 @@ public final class SecuredNode implements AutoCloseable {
     }
 
     ActiveMQJMSConnectionFactory coreFactory() {
-        return new ActiveMQJMSConnectionFactory("tcp://" + node.artemisAddress().orElseThrow());
+        return new ActiveMQJMSConnectionFactory(
+                "tcp://" + node.address(ListenerProtocol.ARTEMIS).orElseThrow());
     }
 
     static InetSocketAddress socketOf(String address) {

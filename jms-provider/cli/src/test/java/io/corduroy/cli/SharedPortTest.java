@@ -13,6 +13,7 @@ import io.corduroy.harness.WebSocketClient;
 import io.corduroy.server.Node;
 import io.corduroy.server.config.ConfigException;
 import io.corduroy.server.config.NodeConfig;
+import io.corduroy.server.port.ListenerProtocol;
 import io.corduroy.transport.LocalPorts;
 import jakarta.jms.Connection;
 import jakarta.jms.ConnectionFactory;
@@ -81,7 +82,7 @@ class SharedPortTest {
     void theChoiceFollowsTlsAndWaitsForEnoughBytes(@TempDir Path directory) throws Exception {
         try (Node node = Node.start(sharing(CertificateLogins.config(directory), "amqp", "stomp", "websocket"));
                 StompClient slow = new StompClient(secured())) {
-            assertThat(node.webSocketAddress()).contains(address);
+            assertThat(node.address(ListenerProtocol.WEBSOCKET)).contains(address);
             for (byte each : "CONNECT\n\n\0".getBytes(UTF_8)) {
                 slow.writeRaw(new byte[] {each});
             }

@@ -1,6 +1,7 @@
 package io.corduroy.server;
 
 import io.corduroy.server.metrics.NodeMetrics;
+import io.corduroy.server.port.ListenerProtocol;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -84,32 +85,32 @@ public final class EmbeddedBroker implements AutoCloseable {
 
     /** The {@code bootstrap.servers} value for Kafka clients; empty without {@code kafka.address}. */
     public Optional<String> kafkaAddress() {
-        return handle.shared().node().kafkaAddress();
+        return handle.shared().node().address(ListenerProtocol.KAFKA);
     }
 
     /** The {@code host:port} that the OpenWire listener is bound to; empty without {@code openwire.address}. */
     public Optional<String> openWireAddress() {
-        return handle.shared().node().openWireAddress();
+        return handle.shared().node().address(ListenerProtocol.OPENWIRE);
     }
 
     /** The {@code host:port} that the AMQP listener is bound to; empty without {@code amqp.address}. */
     public Optional<String> amqpAddress() {
-        return handle.shared().node().amqpAddress();
+        return handle.shared().node().address(ListenerProtocol.AMQP);
     }
 
     /** The {@code host:port} that the STOMP listener is bound to; empty without {@code stomp.address}. */
     public Optional<String> stompAddress() {
-        return handle.shared().node().stompAddress();
+        return handle.shared().node().address(ListenerProtocol.STOMP);
     }
 
     /** The {@code host:port} that the Artemis Core listener is bound to; empty without {@code artemis.address}. */
     public Optional<String> artemisAddress() {
-        return handle.shared().node().artemisAddress();
+        return handle.shared().node().address(ListenerProtocol.ARTEMIS);
     }
 
     /** The first {@code host:port} that the WebSocket listener is bound to; empty without {@code websocket.address}. */
     public Optional<String> webSocketAddress() {
-        return handle.shared().node().webSocketAddress();
+        return handle.shared().node().address(ListenerProtocol.WEBSOCKET);
     }
 
     /** The broker's metrics, with a binder for Micrometer. */

@@ -470,34 +470,9 @@ public final class Node implements AutoCloseable {
         return http.map(HttpService.Listener::url);
     }
 
-    /** The advertised {@code host:port} of the Kafka listener; empty without {@code kafka.address}. */
-    public Optional<String> kafkaAddress() {
-        return listeners.address(ListenerProtocol.KAFKA);
-    }
-
-    /** The {@code host:port} that the OpenWire listener is bound to; empty without {@code openwire.address}. */
-    public Optional<String> openWireAddress() {
-        return listeners.address(ListenerProtocol.OPENWIRE);
-    }
-
-    /** The {@code host:port} that the AMQP listener is bound to; empty without {@code amqp.address}. */
-    public Optional<String> amqpAddress() {
-        return listeners.address(ListenerProtocol.AMQP);
-    }
-
-    /** The {@code host:port} that the STOMP listener is bound to; empty without {@code stomp.address}. */
-    public Optional<String> stompAddress() {
-        return listeners.address(ListenerProtocol.STOMP);
-    }
-
-    /** The {@code host:port} that the Artemis Core listener is bound to; empty without {@code artemis.address}. */
-    public Optional<String> artemisAddress() {
-        return listeners.address(ListenerProtocol.ARTEMIS);
-    }
-
-    /** The first {@code host:port} that the WebSocket listener is bound to; empty without {@code websocket.address}. */
-    public Optional<String> webSocketAddress() {
-        return listeners.address(ListenerProtocol.WEBSOCKET);
+    /** The {@code host:port} of a listener: the advertised one for Kafka, otherwise the first that it is bound to. Empty if it is off. */
+    public Optional<String> address(ListenerProtocol protocol) {
+        return listeners.address(protocol);
     }
 
     private void startMetrics() throws IOException {

@@ -8,6 +8,7 @@ import io.corduroy.harness.ClusterBuilder;
 import io.corduroy.harness.InProcessNodes;
 import io.corduroy.harness.StompClient;
 import io.corduroy.server.Node;
+import io.corduroy.server.port.ListenerProtocol;
 import jakarta.jms.Connection;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSException;
@@ -65,17 +66,18 @@ class DrainTest {
         Await.until("both are ready", () -> status(first, "traffic") == 200 && status(second, "traffic") == 200);
         String openWire = "failover:(tcp://%s,tcp://%s)?randomize=false"
                 .formatted(
-                        first.openWireAddress().orElseThrow(),
-                        second.openWireAddress().orElseThrow());
+                        first.address(ListenerProtocol.OPENWIRE).orElseThrow(),
+                        second.address(ListenerProtocol.OPENWIRE).orElseThrow());
         String amqp = "failover:(amqp://%s,amqp://%s)"
                 .formatted(
-                        first.amqpAddress().orElseThrow(), second.amqpAddress().orElseThrow());
+                        first.address(ListenerProtocol.AMQP).orElseThrow(),
+                        second.address(ListenerProtocol.AMQP).orElseThrow());
         List<Worker> workers = List.of(
                 new Worker(new ActiveMQConnectionFactory(openWire), "classic"),
                 new Worker(new JmsConnectionFactory(amqp), "qpid"));
         Worker core = new Worker(
                 new ActiveMQJMSConnectionFactory(
-                        "tcp://" + first.artemisAddress().orElseThrow()
+                        "tcp://" + first.address(ListenerProtocol.ARTEMIS).orElseThrow()
                                 + "?reconnectAttempts=-1&retryInterval=100&useTopologyForLoadBalancing=false"),
                 "core");
         CompletableFuture<JMSException> reconnected = new CompletableFuture<>();
@@ -105,7 +107,8 @@ class DrainTest {
 
     private StompClient stomp(Node node) throws IOException {
         StompClient client = new StompClient(
-                URI.create("tcp://" + node.stompAddress().orElseThrow()).getPort());
+                URI.create("tcp://" + node.address(ListenerProtocol.STOMP).orElseThrow())
+                        .getPort());
         open.push(client);
         return client;
     }

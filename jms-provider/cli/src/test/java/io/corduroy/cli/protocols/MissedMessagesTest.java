@@ -11,6 +11,7 @@ import io.corduroy.harness.Program;
 import io.corduroy.harness.StompClient;
 import io.corduroy.harness.Tools;
 import io.corduroy.server.Node;
+import io.corduroy.server.port.ListenerProtocol;
 import jakarta.jms.DeliveryMode;
 import jakarta.jms.MessageConsumer;
 import jakarta.jms.MessageProducer;
@@ -64,10 +65,10 @@ class MissedMessagesTest {
     void onlyNonDurableSubscribersAreDisconnected(@TempDir Path directory) throws Exception {
         startCluster(directory);
         Node other = nodes.get(leader() % nodes.size());
-        try (AmqpClient amqp = new AmqpClient(
-                        new InetSocketAddress(InetAddress.getLoopbackAddress(), portOf(other.amqpAddress())));
-                StompClient stomp = new StompClient(portOf(other.stompAddress()));
-                StompClient worker = new StompClient(portOf(other.stompAddress()))) {
+        try (AmqpClient amqp = new AmqpClient(new InetSocketAddress(
+                        InetAddress.getLoopbackAddress(), portOf(other.address(ListenerProtocol.AMQP))));
+                StompClient stomp = new StompClient(portOf(other.address(ListenerProtocol.STOMP)));
+                StompClient worker = new StompClient(portOf(other.address(ListenerProtocol.STOMP)))) {
             Open named = new Open().setContainerId("ticker").setProperties(Map.of(Symbol.valueOf("product"), "Ticker"));
             amqp.logIn(named, AmqpClient.begin(100)).attach(AmqpClient.receiver(0, "topic://prices"));
             stomp.connect("1.2").subscribe("/topic/prices");
@@ -87,7 +88,7 @@ class MissedMessagesTest {
     @Test
     void aFailoverClientSubscribesAgainAtItsFirstAttempt(@TempDir Path directory) throws Exception {
         startCluster(directory);
-        int port = portOf(nodes.get(leader() % nodes.size()).amqpAddress());
+        int port = portOf(nodes.get(leader() % nodes.size()).address(ListenerProtocol.AMQP));
         String url = "failover:(amqp://127.0.0.1:" + port + ")?jms.clientID=ticker&failover.maxReconnectAttempts=1";
         try (JmsConnection connection = (JmsConnection) new JmsConnectionFactory(url).createConnection()) {
             Set<String> events = ConcurrentHashMap.newKeySet();
@@ -114,10 +115,10 @@ class MissedMessagesTest {
         startCluster(directory);
         List<FutureTask<List<String>>> subscribers = new ArrayList<>();
         while (subscribers.size() < 50) {
-            subscribers.add(subscribe(portOf(nodes.get((leader() + side) % 3).stompAddress())));
+            subscribers.add(subscribe(portOf(nodes.get((leader() + side) % 3).address(ListenerProtocol.STOMP))));
         }
         try (StompClient producer =
-                new StompClient(portOf(nodes.get((leader() + 1 - side) % 3).stompAddress()))) {
+                new StompClient(portOf(nodes.get((leader() + 1 - side) % 3).address(ListenerProtocol.STOMP)))) {
             producer.connect("1.2").send("/topic/prices", "0", "persistent:true");
             CompletableFuture<Void> stopped = CompletableFuture.runAsync(nodes.get(leader() - 1)::close);
             for (int number = 1; !subscribers.stream().allMatch(FutureTask::isDone); number++) {
@@ -175,7 +176,7 @@ class MissedMessagesTest {
                 """);
         List<String> command = Tools.python(script, "proton");
         startCluster(directory);
-        int port = portOf(nodes.get(leader() % nodes.size()).amqpAddress());
+        int port = portOf(nodes.get(leader() % nodes.size()).address(ListenerProtocol.AMQP));
         try (Program proton = new Program(directory, "proton", command, port)) {
             Await.until("it has subscribed", () -> !proton.output().isEmpty());
 
@@ -189,7 +190,7 @@ class MissedMessagesTest {
     @Test
     void aDisconnectedSubscribersQueueMessagesAreNotCharged(@TempDir Path directory) throws Exception {
         startCluster(directory, "destinations.defaults.max-deliveries=1");
-        int port = portOf(nodes.get(leader() % nodes.size()).stompAddress());
+        int port = portOf(nodes.get(leader() % nodes.size()).address(ListenerProtocol.STOMP));
         try (StompClient both = new StompClient(port);
                 StompClient next = new StompClient(port)) {
             both.connect("1.2").subscribe("/topic/prices");
@@ -235,7 +236,7 @@ class MissedMessagesTest {
             boolean preparedBefore, @TempDir Path directory) throws Exception {
         startCluster(directory);
         Node leader = nodes.get(leader() - 1);
-        int port = portOf(nodes.get(leader() % nodes.size()).openWireAddress());
+        int port = portOf(nodes.get(leader() % nodes.size()).address(ListenerProtocol.OPENWIRE));
         String url = "tcp://127.0.0.1:" + port + "?jms.redeliveryPolicy.initialRedeliveryDelay=0";
         ActiveMQXAConnectionFactory factory = new ActiveMQXAConnectionFactory(url);
         factory.setXaAckMode(Session.AUTO_ACKNOWLEDGE); // outside a branch
@@ -279,7 +280,7 @@ class MissedMessagesTest {
         return new OpenWireClient(
                 new InetSocketAddress(
                         InetAddress.getLoopbackAddress(),
-                        portOf(nodes.get(index).openWireAddress())),
+                        portOf(nodes.get(index).address(ListenerProtocol.OPENWIRE))),
                 0);
     }
 

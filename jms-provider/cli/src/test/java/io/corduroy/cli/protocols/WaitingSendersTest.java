@@ -16,6 +16,7 @@ import io.corduroy.server.Node;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.login.PasswordHash;
 import io.corduroy.server.login.Users;
+import io.corduroy.server.port.ListenerProtocol;
 import jakarta.jms.BytesMessage;
 import jakarta.jms.Connection;
 import jakarta.jms.ConnectionFactory;
@@ -120,10 +121,10 @@ class WaitingSendersTest {
         ConnectionFactory factory = url.startsWith("native")
                 ? new CorduroyConnectionFactory(nativeUrl + options)
                 : url.startsWith("amqp")
-                        ? new JmsConnectionFactory(
-                                "amqp://" + broker.amqpAddress().orElseThrow() + options)
-                        : new ActiveMQConnectionFactory(
-                                "tcp://" + broker.openWireAddress().orElseThrow() + options);
+                        ? new JmsConnectionFactory("amqp://"
+                                + broker.address(ListenerProtocol.AMQP).orElseThrow() + options)
+                        : new ActiveMQConnectionFactory("tcp://"
+                                + broker.address(ListenerProtocol.OPENWIRE).orElseThrow() + options);
         Connection connection = factory.createConnection(user, PASSWORD);
         clients.add(() -> closeQuietly(connection));
         connection.start();
@@ -145,7 +146,8 @@ class WaitingSendersTest {
             return new Client(senderOf(connection.createSession(), queue, confirmed), connection);
         }
         StompClient client = new StompClient(
-                URI.create("tcp://" + broker.stompAddress().orElseThrow()).getPort());
+                URI.create("tcp://" + broker.address(ListenerProtocol.STOMP).orElseThrow())
+                        .getPort());
         clients.add(client);
         client.connect("1.2", "login:" + user, "passcode:" + PASSWORD);
         client.socket().setSoTimeout(0);
@@ -358,7 +360,8 @@ class WaitingSendersTest {
         limitRate("kafka", 20);
         try (KafkaProducer<byte[], byte[]> producer = new KafkaProducer<>(
                 Map.of(
-                        "bootstrap.servers", broker.kafkaAddress().orElseThrow(),
+                        "bootstrap.servers",
+                                broker.address(ListenerProtocol.KAFKA).orElseThrow(),
                         "acks", "0",
                         "batch.size", "0",
                         "security.protocol", "SASL_PLAINTEXT",

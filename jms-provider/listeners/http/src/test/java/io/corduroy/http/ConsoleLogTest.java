@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.corduroy.harness.ClusterBuilder;
+import io.corduroy.server.port.ListenerProtocol;
 import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
 import java.io.IOException;
@@ -191,7 +192,7 @@ class ConsoleLogTest {
         node.ok("group/reset", "group", group, "topic", "orders", "position", 1);
         Map<String, Object> settings = Map.of(
                 "bootstrap.servers",
-                node.node.kafkaAddress().orElseThrow(),
+                node.node.address(ListenerProtocol.KAFKA).orElseThrow(),
                 "group.id",
                 group,
                 "client.id",

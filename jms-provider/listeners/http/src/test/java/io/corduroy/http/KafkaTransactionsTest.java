@@ -3,6 +3,7 @@ package io.corduroy.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.corduroy.server.port.ListenerProtocol;
 import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
@@ -30,7 +31,7 @@ class KafkaTransactionsTest {
     static KafkaProducer<String, String> inTransaction(TestNode node, String transactionalId) {
         Map<String, Object> settings = Map.of(
                 "bootstrap.servers",
-                node.node.kafkaAddress().orElseThrow(),
+                node.node.address(ListenerProtocol.KAFKA).orElseThrow(),
                 "transactional.id",
                 transactionalId,
                 "transaction.timeout.ms",

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.server.Node;
+import io.corduroy.server.port.ListenerProtocol;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +19,8 @@ import org.junit.jupiter.api.Test;
 class ErrorResponsesTest {
 
     static MetadataResponse describe(Node node, String software, Uuid id) throws IOException {
-        try (RawClient client = new RawClient(node.kafkaAddress().orElseThrow())) {
+        try (RawClient client =
+                new RawClient(node.address(ListenerProtocol.KAFKA).orElseThrow())) {
             MetadataRequestTopic topic =
                     new MetadataRequestTopic().setName(null).setTopicId(id);
             return (MetadataResponse) client.identifyAs(software)
@@ -40,7 +42,8 @@ class ErrorResponsesTest {
     @Test
     void aFetchFromATopicThatIsNoStreamFindsNoTopic() throws Exception {
         try (Node node = TestNodes.start();
-                RawClient client = new RawClient(node.kafkaAddress().orElseThrow())) {
+                RawClient client =
+                        new RawClient(node.address(ListenerProtocol.KAFKA).orElseThrow())) {
             TestNodes.run(node, AdminVerb.TOPIC_CREATE, Map.of("name", "plain"));
 
             short error = client.send(RawClient.fetch("plain", 1_000, 0), 11)

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.corduroy.harness.ClusterBuilder;
 import io.corduroy.kafka.topic.LeaderEpochs;
 import io.corduroy.server.Node;
+import io.corduroy.server.port.ListenerProtocol;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -125,7 +126,7 @@ class MisroutedConsumerTest {
     }
 
     private static RawClient connect(int node) throws IOException {
-        return new RawClient(NODES.get(node - 1).kafkaAddress().orElseThrow());
+        return new RawClient(NODES.get(node - 1).address(ListenerProtocol.KAFKA).orElseThrow());
     }
 
     private static ApiMessage request(ApiKeys api, int epoch) {

@@ -9,6 +9,7 @@ import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.MetadataImage;
 import io.corduroy.protocol.group.GroupRequest;
 import io.corduroy.server.Node;
+import io.corduroy.server.port.ListenerProtocol;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -87,7 +88,8 @@ class OfflineLogTest {
                     .all()
                     .get();
         }
-        try (RawClient client = new RawClient(node.kafkaAddress().orElseThrow())) {
+        try (RawClient client =
+                new RawClient(node.address(ListenerProtocol.KAFKA).orElseThrow())) {
             assertThat(client.leaderEpoch(single)).isNotNegative(); // this node now knows the name
             lost.close();
             while (node.topology().partitions().stream().anyMatch(log -> log.leader() == LOST)) {

@@ -9,6 +9,7 @@ import io.corduroy.protocol.AdminVerb;
 import io.corduroy.server.Node;
 import io.corduroy.server.login.PasswordHash;
 import io.corduroy.server.login.Users;
+import io.corduroy.server.port.ListenerProtocol;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -80,7 +81,7 @@ class SaslTest {
     }
 
     private static RawClient negotiate(String mechanism, int version) throws IOException {
-        RawClient client = new RawClient(node.kafkaAddress().orElseThrow());
+        RawClient client = new RawClient(node.address(ListenerProtocol.KAFKA).orElseThrow());
         client.send(new SaslHandshakeRequestData().setMechanism(mechanism), version);
         assertThat(client.receive().errorCounts()).containsOnlyKeys(Errors.NONE);
         return client;
@@ -191,7 +192,8 @@ class SaslTest {
     @Test
     void offersScramOnlyWithAUsersFile() throws Exception {
         try (Node open = TestNodes.start("node.partitions=1");
-                RawClient client = new RawClient(open.kafkaAddress().orElseThrow())) {
+                RawClient client =
+                        new RawClient(open.address(ListenerProtocol.KAFKA).orElseThrow())) {
             client.send(new SaslHandshakeRequestData().setMechanism(SHA_256), 1);
 
             assertThat(client.receive().errorCounts()).containsOnlyKeys(Errors.UNSUPPORTED_SASL_MECHANISM);

@@ -8,6 +8,7 @@ import io.corduroy.protocol.AdminVerb;
 import io.corduroy.server.Node;
 import io.corduroy.server.login.PasswordHash;
 import io.corduroy.server.login.Users;
+import io.corduroy.server.port.ListenerProtocol;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -67,7 +68,7 @@ class SecurityTest {
     }
 
     private static RawClient logIn(Node node) throws IOException {
-        RawClient client = new RawClient(node.kafkaAddress().orElseThrow());
+        RawClient client = new RawClient(node.address(ListenerProtocol.KAFKA).orElseThrow());
         client.send(new SaslHandshakeRequestData().setMechanism("PLAIN"), 1).receive();
         return client.send(new SaslAuthenticateRequestData().setAuthBytes(utf8("\0ada\0secret")), 1);
     }
@@ -157,9 +158,12 @@ class SecurityTest {
     @Test
     void servesNothingBeforeAuthentication(@TempDir Path directory) throws Exception {
         try (Node node = TestNodes.start(users(directory));
-                RawClient anonymous = new RawClient(node.kafkaAddress().orElseThrow());
-                RawClient large = new RawClient(node.kafkaAddress().orElseThrow());
-                RawClient kerberos = new RawClient(node.kafkaAddress().orElseThrow())) {
+                RawClient anonymous =
+                        new RawClient(node.address(ListenerProtocol.KAFKA).orElseThrow());
+                RawClient large =
+                        new RawClient(node.address(ListenerProtocol.KAFKA).orElseThrow());
+                RawClient kerberos =
+                        new RawClient(node.address(ListenerProtocol.KAFKA).orElseThrow())) {
             anonymous.send(new MetadataRequestData(), 9);
             large.write(new byte[] {0, 1, 0, 0});
             kerberos.send(new SaslHandshakeRequestData().setMechanism("GSSAPI"), 1);

@@ -6,6 +6,7 @@ import io.corduroy.server.Node;
 import io.corduroy.server.admin.AdminAuthorizer;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.config.Settings;
+import io.corduroy.server.port.ListenerProtocol;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -60,7 +61,7 @@ final class TestNodes {
     static Map<String, Object> clientConfig(Node node) {
         return new HashMap<>(Map.of(
                 "bootstrap.servers",
-                node.kafkaAddress().orElseThrow(),
+                node.address(ListenerProtocol.KAFKA).orElseThrow(),
                 "auto.offset.reset",
                 "earliest",
                 "fetch.max.wait.ms",

@@ -1,6 +1,6 @@
 package io.corduroy.server.directory;
 
-import io.corduroy.log.PartitionLog;
+import io.corduroy.log.LogRepair;
 import io.corduroy.log.storage.DiskFullException;
 import io.corduroy.log.storage.LogFile;
 import io.corduroy.log.storage.Storage;
@@ -121,7 +121,7 @@ public record PowerLossMarker(Storage storage, OfflineReplicas replicas) {
         try {
             storage.replace(FILE, bytes);
         } catch (DiskFullException full) { // a node that does not start cannot free any space
-            PartitionLog.releaseReserve(NodeLogs.durable(storage, 1));
+            LogRepair.releaseReserve(NodeLogs.durable(storage, 1));
             storage.replace(FILE, bytes);
         }
     }

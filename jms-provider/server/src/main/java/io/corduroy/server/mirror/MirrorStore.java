@@ -7,6 +7,7 @@ import io.corduroy.broker.state.offline.PromotedCut;
 import io.corduroy.broker.storage.IncompleteBranches;
 import io.corduroy.broker.storage.PromotionKind;
 import io.corduroy.broker.storage.RestoredLog;
+import io.corduroy.log.LogRepair;
 import io.corduroy.log.OpenedLog;
 import io.corduroy.log.PartitionLog;
 import io.corduroy.log.ReceivedCopy;
@@ -99,7 +100,7 @@ public final class MirrorStore implements AutoCloseable {
         Storage files = logDirectory(end.partition());
         OpenedLog opened = endsAtCut
                 ? PartitionLog.open(files, fitted.durable())
-                : PartitionLog.openUpTo(files, fitted.durable(), end.position());
+                : LogRepair.openUpTo(files, fitted.durable(), end.position());
         if (opened.log().endPosition() != end.position()) {
             opened.log().close();
             throw new IOException(files.location() + " is damaged: it ends at position "

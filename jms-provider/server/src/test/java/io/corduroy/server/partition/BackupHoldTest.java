@@ -87,7 +87,7 @@ class BackupHoldTest {
                 .orElseThrow()
                 .openQueuePartitions(new DestinationName(DestinationName.Kind.QUEUE, "orders"), reply -> {}));
 
-        assertThat(calls).containsExactly("end", "forwarder openShares");
+        assertThat(calls).containsExactly("end", "forwarder openQueuePartitions");
     }
 
     private void duringHold(Runnable scenario) throws Exception {
@@ -104,7 +104,7 @@ class BackupHoldTest {
     private <T> T recording(String name, Class<T> type) {
         return type.cast(Proxy.newProxyInstance(
                 type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
-                    if (Set.of("send", "refuse", "openShares").contains(method.getName())) {
+                    if (Set.of("send", "refuse", "openQueuePartitions").contains(method.getName())) {
                         calls.add(name + " " + method.getName());
                     }
                     return true;

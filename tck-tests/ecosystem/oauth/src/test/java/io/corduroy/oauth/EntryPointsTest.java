@@ -10,6 +10,7 @@ import com.nimbusds.jose.crypto.RSASSASigner;
 import io.corduroy.cli.InProcessCommand;
 import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.server.login.PasswordHash;
+import io.corduroy.server.port.ListenerProtocol;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
 import jakarta.jms.JMSSecurityException;
@@ -169,7 +170,8 @@ class EntryPointsTest extends OAuthFixture {
 
     /** Kafka clients retry after a disconnection, and give up after an error. */
     private String kafka(Server server, String token) throws IOException {
-        try (SaslClient client = new SaslClient(server.node().kafkaAddress().orElseThrow())) {
+        try (SaslClient client =
+                new SaslClient(server.node().address(ListenerProtocol.KAFKA).orElseThrow())) {
             var response = client.logIn(token);
             if (response.errorCode() == 0) {
                 return ACCEPTED;

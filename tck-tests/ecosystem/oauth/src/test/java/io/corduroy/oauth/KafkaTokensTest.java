@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.corduroy.harness.Await;
+import io.corduroy.server.port.ListenerProtocol;
 import java.io.EOFException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -89,8 +90,8 @@ class KafkaTokensTest extends OAuthFixture {
 
     @Test
     void aTokenAsThePlainPasswordExpiresToo() throws Exception {
-        SaslClient client =
-                closing(new SaslClient(server().node().kafkaAddress().orElseThrow()));
+        SaslClient client = closing(
+                new SaslClient(server().node().address(ListenerProtocol.KAFKA).orElseThrow()));
 
         assertThat(client.logIn("PLAIN", ("\0shop\0" + provider.token(Map.of())).getBytes(UTF_8))
                         .sessionLifetimeMs())
@@ -98,7 +99,8 @@ class KafkaTokensTest extends OAuthFixture {
     }
 
     private SaslClient loggedIn(Server server) throws Exception {
-        SaslClient client = closing(new SaslClient(server.node().kafkaAddress().orElseThrow()));
+        SaslClient client = closing(
+                new SaslClient(server.node().address(ListenerProtocol.KAFKA).orElseThrow()));
         assertThat(client.logIn(provider.token(Map.of())).sessionLifetimeMs()).isBetween(3_000_000L, 4_000_000L);
         return client;
     }
@@ -114,7 +116,9 @@ class KafkaTokensTest extends OAuthFixture {
         System.setProperty(ALLOWED_URLS, provider.issuer() + "/token");
         closing(() -> System.clearProperty(ALLOWED_URLS));
         return Map.ofEntries(
-                Map.entry("bootstrap.servers", server.node().kafkaAddress().orElseThrow()),
+                Map.entry(
+                        "bootstrap.servers",
+                        server.node().address(ListenerProtocol.KAFKA).orElseThrow()),
                 Map.entry("auto.offset.reset", "earliest"),
                 Map.entry("security.protocol", "SASL_PLAINTEXT"),
                 Map.entry("sasl.mechanism", "OAUTHBEARER"),

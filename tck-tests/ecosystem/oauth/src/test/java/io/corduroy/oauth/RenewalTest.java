@@ -7,6 +7,7 @@ import io.corduroy.cli.InProcessCommand;
 import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.harness.Await;
 import io.corduroy.harness.ClusterBuilder;
+import io.corduroy.server.port.ListenerProtocol;
 import io.corduroy.transport.LocalPorts;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
@@ -67,7 +68,8 @@ class RenewalTest extends OAuthFixture {
         Path file = Files.writeString(directory.resolve("token" + lifetimeS), first);
         try (Connection renewing = connect(server.url() + "?reconnectTimeoutMs=0&oauth.tokenFile=" + file);
                 Connection fixed = connect(server.url() + "?password=" + first);
-                SaslClient kafka = new SaslClient(server.node().kafkaAddress().orElseThrow())) {
+                SaslClient kafka = new SaslClient(
+                        server.node().address(ListenerProtocol.KAFKA).orElseThrow())) {
             CompletableFuture<JMSException> failure = failureOf(fixed);
             if (kafka.logIn(first).errorCode() != 0) {
                 return false;

@@ -1,6 +1,7 @@
 package io.corduroy.routing;
 
 import io.corduroy.server.Node;
+import io.corduroy.server.port.ListenerProtocol;
 import java.nio.file.Path;
 import org.apache.activemq.ActiveMQConnectionFactory;
 import org.junit.jupiter.api.Tag;
@@ -13,7 +14,10 @@ class OpenWireRoutingTest extends BrokerFixture implements ClassicCases {
         Node node = Node.start(CorduroyRoutingTest.config().withAssignment("openwire.address=127.0.0.1:0"));
         node.listen();
         return new Broker(
-                new ActiveMQConnectionFactory("tcp://" + node.openWireAddress().orElseThrow()), 200, node);
+                new ActiveMQConnectionFactory(
+                        "tcp://" + node.address(ListenerProtocol.OPENWIRE).orElseThrow()),
+                200,
+                node);
     }
 
     @Override

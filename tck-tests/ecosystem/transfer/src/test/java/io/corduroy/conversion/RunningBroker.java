@@ -9,6 +9,7 @@ import io.corduroy.server.admin.AdministrationBean;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.login.PasswordHash;
 import io.corduroy.server.login.Users;
+import io.corduroy.server.port.ListenerProtocol;
 import jakarta.jms.ConnectionFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -122,7 +123,7 @@ record RunningBroker(
         String url = node.listen();
         return new RunningBroker(
                 classic
-                        ? openWire(node.openWireAddress().orElseThrow())
+                        ? openWire(node.address(ListenerProtocol.OPENWIRE).orElseThrow())
                         : new CorduroyConnectionFactory(url + "?routing=true&sendSync=true"),
                 () -> new AdministrationBean(node.administration())
                         .execute("queue.list", "").stream()

@@ -32,7 +32,7 @@ class WallClockTest {
             "io.corduroy.*[.](wallClockMs|localClockMs)[(].*",
             "io.corduroy.server.*[.]clockMs([(][)])?",
             "io.corduroy.*[.](NodeClock|SystemClock).getAsLong.*",
-            "io.corduroy.*[.](Gateway|GatewayNode|Surroundings|StoredLogins).nowMs.*"));
+            "io.corduroy.*[.](Gateway|GatewayNode|ClusterEnvironment|StoredLogins).nowMs.*"));
 
     @ArchTest
     static void onlyListedClassesReadTheWallClock(JavaClasses classes) throws IOException {

@@ -6,6 +6,7 @@ import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.harness.Sizes;
 import io.corduroy.server.Node;
 import io.corduroy.server.config.NodeConfig;
+import io.corduroy.server.port.ListenerProtocol;
 import jakarta.jms.Connection;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -86,7 +87,7 @@ class SettingsMatrixTest {
         try (Node node = Node.start(config);
                 Connection opened =
                         new CorduroyConnectionFactory(node.listen() + "?routing=true&prefetch=0").createConnection()) {
-            kafkaAddress = node.kafkaAddress().orElseThrow();
+            kafkaAddress = node.address(ListenerProtocol.KAFKA).orElseThrow();
             connection = opened;
             opened.start();
             work.run();

@@ -10,6 +10,7 @@ import io.corduroy.scale.isolation.Peer.Crowd;
 import io.corduroy.server.Node;
 import io.corduroy.server.config.ListenAddress;
 import io.corduroy.server.config.NodeConfig;
+import io.corduroy.server.port.ListenerProtocol;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -65,8 +66,9 @@ final class KafkaInputs implements Catalogue {
     @Override
     public Set<String> entryPoints() {
         try (Node node = Node.start(NodeConfig.defaults().withAssignment("kafka.address=127.0.0.1:0"))) {
-            ListenAddress address =
-                    node.kafkaAddress().flatMap(ListenAddress::parse).orElseThrow();
+            ListenAddress address = node.address(ListenerProtocol.KAFKA)
+                    .flatMap(ListenAddress::parse)
+                    .orElseThrow();
             try (KafkaPeer peer = new KafkaPeer(new InetSocketAddress(address.host(), address.port()))) {
                 ApiMessage response = peer.call(Request.of(new ApiVersionsRequestData(), 0))
                         .orElseThrow()
