@@ -5,6 +5,7 @@ module io.corduroy.protocol {
     exports io.corduroy.protocol;
     exports io.corduroy.protocol.codec;
     exports io.corduroy.protocol.consumer;
+    exports io.corduroy.protocol.embedded;
     exports io.corduroy.protocol.field;
     exports io.corduroy.protocol.frame;
     exports io.corduroy.protocol.group;

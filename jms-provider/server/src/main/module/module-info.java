@@ -42,5 +42,5 @@ module io.corduroy.server {
     uses io.corduroy.server.admin.StartupImport;
     uses io.corduroy.server.listener.ListenerService;
 
-    provides io.corduroy.protocol.EmbeddedNodes with io.corduroy.server.SharedNodes;
+    provides io.corduroy.protocol.embedded.EmbeddedNodes with io.corduroy.server.SharedNodes;
 }

@@ -15,5 +15,5 @@ module io.corduroy.client.javax {
     exports io.corduroy.client.jndi;
     exports io.corduroy.client.message;
 
-    uses io.corduroy.protocol.EmbeddedNodes;
+    uses io.corduroy.protocol.embedded.EmbeddedNodes;
 }

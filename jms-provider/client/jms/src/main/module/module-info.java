@@ -18,5 +18,5 @@ module io.corduroy.client {
     exports io.corduroy.client.url to
             io.corduroy.spring;
 
-    uses io.corduroy.protocol.EmbeddedNodes;
+    uses io.corduroy.protocol.embedded.EmbeddedNodes;
 }

@@ -1,6 +1,6 @@
 package io.corduroy.server;
 
-import io.corduroy.protocol.EmbeddedNodes;
+import io.corduroy.protocol.embedded.EmbeddedNodes;
 import io.corduroy.protocol.frame.Frame;
 import io.corduroy.server.config.ConfigException;
 import io.corduroy.server.config.NodeConfig;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.corduroy.log.storage.FileStorage;
-import io.corduroy.protocol.EmbeddedNodes;
 import io.corduroy.protocol.MetadataImage;
+import io.corduroy.protocol.embedded.EmbeddedNodes;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.server.link.RawClient;
 import io.corduroy.transport.loop.Loops;

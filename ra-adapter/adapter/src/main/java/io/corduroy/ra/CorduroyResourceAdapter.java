@@ -1,7 +1,7 @@
 package io.corduroy.ra;
 
 import io.corduroy.client.CorduroyXAConnectionFactory;
-import io.corduroy.protocol.EmbeddedNodes;
+import io.corduroy.protocol.embedded.EmbeddedNodes;
 import io.corduroy.ra.operation.ResourceAdapterMXBean;
 import io.corduroy.ra.operation.Shown;
 import jakarta.jms.JMSException;

@@ -5,7 +5,7 @@ import io.corduroy.client.config.CorduroyMetaData;
 import io.corduroy.client.error.RuntimeExceptions;
 import io.corduroy.client.link.LinkConnector;
 import io.corduroy.client.spi.MessagingDomain;
-import io.corduroy.protocol.EmbeddedNodes;
+import io.corduroy.protocol.embedded.EmbeddedNodes;
 import jakarta.jms.ConnectionMetaData;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;

@@ -1,8 +1,8 @@
 package io.corduroy.client;
 
 import io.corduroy.client.engine.BrokerTwin;
-import io.corduroy.protocol.EmbeddedNodes;
 import io.corduroy.protocol.codec.ProtocolCodec;
+import io.corduroy.protocol.embedded.EmbeddedNodes;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.Frame;
 import io.corduroy.protocol.frame.ServerFrame;

@@ -6,7 +6,7 @@ import io.corduroy.client.CorduroyConnectionListener;
 import io.corduroy.client.CorduroyTokenProvider;
 import io.corduroy.client.CorduroyXAConnectionFactory;
 import io.corduroy.protocol.AdminVerb;
-import io.corduroy.protocol.EmbeddedNodes;
+import io.corduroy.protocol.embedded.EmbeddedNodes;
 import io.corduroy.server.EmbeddedBroker;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;

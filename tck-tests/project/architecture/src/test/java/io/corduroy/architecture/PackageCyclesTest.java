@@ -10,23 +10,15 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
-import io.corduroy.protocol.EmbeddedNodes;
-import io.corduroy.protocol.frame.Frame;
 
 /** Checks every shipped package for cycles; a subpackage counts as separate from its parent. */
 @AnalyzeClasses(packages = "io.corduroy", importOptions = ImportOption.DoNotIncludeTests.class)
 @ArchTag("slow")
 class PackageCyclesTest {
 
-    /**
-     * Released signatures fix one cycle: {@code Handle.connect} names {@code Frame}, and frames name the value types of
-     * {@code io.corduroy.protocol}. Removing either direction would break the public API.
-     */
     @ArchTest
-    static final ArchRule packagesFormNoCycles = slices().matching("io.corduroy.(**)")
-            .should()
-            .beFreeOfCycles()
-            .ignoreDependency(EmbeddedNodes.Handle.class, Frame.class);
+    static final ArchRule packagesFormNoCycles =
+            slices().matching("io.corduroy.(**)").should().beFreeOfCycles();
 
     @ArchTest
     static void coversEveryShippedModule(JavaClasses classes) {

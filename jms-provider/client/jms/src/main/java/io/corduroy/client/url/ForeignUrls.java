@@ -1,6 +1,6 @@
 package io.corduroy.client.url;
 
-import io.corduroy.protocol.EmbeddedNodes;
+import io.corduroy.protocol.embedded.EmbeddedNodes;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

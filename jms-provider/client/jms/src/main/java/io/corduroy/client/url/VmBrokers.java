@@ -1,7 +1,7 @@
 package io.corduroy.client.url;
 
 import io.corduroy.protocol.BooleanText;
-import io.corduroy.protocol.EmbeddedNodes;
+import io.corduroy.protocol.embedded.EmbeddedNodes;
 import io.corduroy.protocol.frame.Frame;
 import io.corduroy.transport.Link;
 import io.corduroy.transport.LinkHandler;

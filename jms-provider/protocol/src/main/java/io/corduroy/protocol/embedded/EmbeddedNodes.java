@@ -1,4 +1,4 @@
-package io.corduroy.protocol;
+package io.corduroy.protocol.embedded;
 
 import io.corduroy.protocol.frame.Frame;
 import io.corduroy.transport.Link;
