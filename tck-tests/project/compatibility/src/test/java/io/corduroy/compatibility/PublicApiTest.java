@@ -55,6 +55,9 @@ final class PublicApiTest {
         classes.forEach(each -> each.getMethods()
                 .removeIf(method ->
                         method.getParameters().stream().anyMatch(taken -> PromisedTypes.isInternal(taken.getType()))));
+        // The manual does not show this method, which returns an internal type.
+        classes.forEach(
+                each -> each.getMethods().removeIf(method -> method.getName().equals("openEmbedded")));
         List<JApiClass> reachable = reachableOf(classes);
         assertThat(reachable).extracting(JApiClass::getFullyQualifiedName).containsAll(PromisedTypes.named());
         List<JApiClass> broken = reachable.stream()
