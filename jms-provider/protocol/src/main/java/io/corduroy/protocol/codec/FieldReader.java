@@ -2,9 +2,7 @@ package io.corduroy.protocol.codec;
 
 import io.corduroy.protocol.BranchId;
 import io.corduroy.protocol.BranchState;
-import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.LogPoint;
 import io.corduroy.protocol.MessageIdentity;
@@ -119,7 +117,7 @@ final class FieldReader {
         return value == 1;
     }
 
-    <E extends Enum<E>> E ordinal(String field, E[] values) throws MalformedFrameException {
+    <E> E ordinal(String field, E[] values) throws MalformedFrameException {
         int ordinal = octet(field);
         if (ordinal >= values.length) {
             throw new MalformedFrameException(field + " " + ordinal + " is not known");
@@ -148,18 +146,6 @@ final class FieldReader {
             throw new MalformedFrameException("a message was moved without a reason");
         }
         return new Origin(destination, reason, identity);
-    }
-
-    ErrorCode errorCode() throws MalformedFrameException {
-        return ErrorCode.of(number("error code"));
-    }
-
-    String errorText() throws MalformedFrameException {
-        return string("text", Limits.TEXT_BYTES);
-    }
-
-    ClientInstanceId instance() throws MalformedFrameException {
-        return new ClientInstanceId(bits("instance"), bits("instance"));
     }
 
     DestinationName destination() throws MalformedFrameException {
@@ -202,13 +188,9 @@ final class FieldReader {
         int count = count("branches", SHORTEST_BRANCH_BYTES);
         List<ServerFrame.BranchEntry> branches = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
-            branches.add(new ServerFrame.BranchEntry(branch(), branchState()));
+            branches.add(new ServerFrame.BranchEntry(branch(), ordinal("state of the branch", BRANCH_STATES)));
         }
         return branches;
-    }
-
-    BranchState branchState() throws MalformedFrameException {
-        return ordinal("state of the branch", BRANCH_STATES);
     }
 
     private byte[] bytes(String field, int maxBytes) throws MalformedFrameException {
@@ -234,17 +216,13 @@ final class FieldReader {
         return Collections.unmodifiableList(ranges);
     }
 
-    /** A list at the end of a frame, empty if the frame ends before it. */
-    List<Integer> lastPartitions() throws MalformedFrameException {
-        if (in.remaining() == 0) {
-            return List.of();
-        }
-        int count = count("partitions", 1, Limits.PARTITIONS);
-        List<Integer> partitions = new ArrayList<>(count);
+    List<Integer> numbers(String field, int maxCount) throws MalformedFrameException {
+        int count = count(field, 1, maxCount);
+        List<Integer> numbers = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
-            partitions.add(number("partition"));
+            numbers.add(number(field));
         }
-        return partitions;
+        return numbers;
     }
 
     MetadataImage image() throws MalformedFrameException {
@@ -260,6 +238,19 @@ final class FieldReader {
                     bits("log id")));
         }
         return new MetadataImage(version, partitions);
+    }
+
+    /** Adds the hash modulus to an image. It ends the frame, and is written only if partitions were added. */
+    MetadataImage withHashModulus(MetadataImage image) throws MalformedFrameException {
+        if (in.remaining() == 0) {
+            return image;
+        }
+        int modulus = number("hashModulus");
+        if (modulus < 1 || modulus >= image.partitions().size()) {
+            throw new MalformedFrameException(
+                    "hash modulus " + modulus + " with " + image.partitions().size() + " partitions");
+        }
+        return new MetadataImage(image.version(), image.partitions(), modulus);
     }
 
     Map<String, String> arguments() throws MalformedFrameException {
@@ -278,13 +269,8 @@ final class FieldReader {
         return new LogPoint(longNumber("epoch"), signed("epochStartedMs"), longNumber("position"));
     }
 
-    /** Optional trailing arguments. An empty map is omitted, never encoded. */
-    Map<String, String> lastArguments() throws MalformedFrameException {
-        return hasLastField() ? arguments() : Map.of();
-    }
-
-    /** Whether a trailing field follows that is omitted when it is 0, false or empty. */
-    boolean hasLastField() {
+    /** Whether a field follows that is not 0, false or empty. A writer omits a trailing field with such a value. */
+    boolean hasNonZeroField() {
         return in.remaining() > 0 && in.get(in.position()) != 0;
     }
 
@@ -306,14 +292,14 @@ final class FieldReader {
         return Collections.unmodifiableList(rows);
     }
 
-    /** Everything left, shared with the frame's buffer. */
+    /** The rest of the frame, without copying it. */
     ByteBuffer payload() {
         ByteBuffer payload = in.slice();
         in.position(in.limit());
         return payload;
     }
 
-    /** Like {@link #payload}, behind its length. */
+    /** A length and that many bytes, without copying them. */
     ByteBuffer sizedPayload(String field) throws MalformedFrameException {
         int length = number(field);
         require(field, length);
@@ -338,7 +324,7 @@ final class FieldReader {
         return new LaneRange(lane, first, last);
     }
 
-    /** A cell that equals the one above shares its string. */
+    /** Reads one row. To save memory, a cell that equals the one above it reuses that string. */
     private Map<String, String> row(Set<String> columns, Row.Columns shared, Map<String, String> above)
             throws MalformedFrameException {
         Row row = new Row(shared);

@@ -3,15 +3,12 @@ package io.corduroy.protocol.codec;
 import io.corduroy.protocol.BranchId;
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.LogPoint;
 import io.corduroy.protocol.MessageIdentity;
 import io.corduroy.protocol.MetadataImage;
 import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.SubscriptionSpec;
-import io.corduroy.protocol.frame.Frame;
-import io.corduroy.protocol.frame.FrameType;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.message.TextEncoding;
 import io.corduroy.transport.codec.FrameOutput;
@@ -33,11 +30,6 @@ final class FieldWriter {
 
     FieldWriter(FrameOutput out) {
         this.out = out;
-    }
-
-    FieldWriter type(Frame frame) {
-        out.writeByte(FrameType.of(frame).number());
-        return this;
     }
 
     FieldWriter fixedInt(int value) {
@@ -92,11 +84,9 @@ final class FieldWriter {
         return this;
     }
 
-    FieldWriter error(ErrorCode code, String text) {
-        out.writeVarint(code.number());
-        // Truncate a long error text rather than fail the link.
+    FieldWriter errorText(String field, String text) {
         String cut = text.length() > Limits.ERROR_TEXT_CHARS ? text.substring(0, Limits.ERROR_TEXT_CHARS) : text;
-        return string("text", cut, Limits.TEXT_BYTES);
+        return string(field, cut, Limits.TEXT_BYTES);
     }
 
     FieldWriter instance(ClientInstanceId id) {
@@ -148,9 +138,10 @@ final class FieldWriter {
         out.writeBytes(bytes);
     }
 
-    void branches(List<ServerFrame.BranchEntry> branches) {
+    FieldWriter branches(List<ServerFrame.BranchEntry> branches) {
         out.writeVarint(branches.size());
         branches.forEach(each -> branch(each.branch()).ordinal(each.state()));
+        return this;
     }
 
     FieldWriter ranges(List<LaneRange> ranges) {
@@ -163,12 +154,12 @@ final class FieldWriter {
         return this;
     }
 
-    /** A list that ends the frame, and is not written when it is empty. */
-    void lastPartitions(List<Integer> partitions) {
-        if (!partitions.isEmpty()) {
-            out.writeVarint(partitions.size());
-            partitions.forEach(partition -> number("partition", partition));
+    FieldWriter numbers(String field, List<Integer> numbers) {
+        out.writeVarint(numbers.size());
+        for (int number : numbers) {
+            number(field, number);
         }
+        return this;
     }
 
     FieldWriter image(MetadataImage image) {
@@ -184,6 +175,11 @@ final class FieldWriter {
         return this;
     }
 
+    /** Ends a frame that has an image. Writes nothing unless partitions were added. */
+    FieldWriter hashModulus(MetadataImage image) {
+        return image.hasAddedPartitions() ? number("hashModulus", image.hashModulus()) : this;
+    }
+
     FieldWriter arguments(Map<String, String> arguments) {
         if (arguments.size() > Limits.ARGUMENTS) {
             throw new IllegalArgumentException(
@@ -193,11 +189,6 @@ final class FieldWriter {
         arguments.forEach((name, value) ->
                 string("name of an argument", name, Limits.NAME_BYTES).string(name, value, Limits.TEXT_BYTES));
         return this;
-    }
-
-    /** Arguments at the end of a frame, left out if there are none. */
-    FieldWriter lastArguments(Map<String, String> arguments) {
-        return arguments.isEmpty() ? this : arguments(arguments);
     }
 
     FieldWriter rows(List<Map<String, String>> rows) {
@@ -225,8 +216,9 @@ final class FieldWriter {
         return this;
     }
 
-    void payload(ByteBuffer bytes) {
+    FieldWriter payload(ByteBuffer bytes) {
         out.writePayload(bytes);
+        return this;
     }
 
     void sizedPayload(ByteBuffer bytes) {

@@ -21,7 +21,7 @@ public final class FrameCheck {
     public static Optional<String> problemOf(ClientFrame frame, int maxFrameBytes) {
         Counter counter = new Counter();
         try {
-            frame.dispatch(new ClientFrameWriter(new FieldWriter(counter).type(frame)));
+            ProtocolCodec.write(frame, counter);
         } catch (RuntimeException e) {
             return Optional.of(String.valueOf(e.getMessage()));
         }

@@ -71,13 +71,7 @@ public final class ProtocolCodec implements FrameCodec<Frame> {
      */
     @Override
     public void encode(Frame frame, FrameOutput out) {
-        FieldWriter fields = new FieldWriter(out).type(frame);
-        if (frame instanceof ClientFrame received) {
-            received.dispatch(new ClientFrameWriter(fields));
-        } else if (frame instanceof ServerFrame received) {
-            received.dispatch(new ServerFrameWriter(fields));
-        }
-        // Otherwise a Heartbeat, which has no fields.
+        write(frame, out);
     }
 
     @Override
@@ -108,92 +102,54 @@ public final class ProtocolCodec implements FrameCodec<Frame> {
         }
     }
 
-    /** OpenWire's first frame has our length prefix and Heartbeat's type, which its magic number follows. */
+    /** OpenWire's first frame looks like a Heartbeat that is followed by the bytes "ActiveMQ". */
     private static boolean isOpenWire(ByteBuffer rest) {
         ByteBuffer magic = StandardCharsets.US_ASCII.encode("ActiveMQ");
         return rest.remaining() >= magic.remaining()
                 && rest.slice(rest.position(), magic.remaining()).equals(magic);
     }
 
+    static void write(Frame frame, FrameOutput output) {
+        FrameType type = FrameType.of(frame);
+        FieldWriter out = new FieldWriter(output).octet(type.number());
+        switch (type) {
+            case HEARTBEAT -> {} // no fields
+            case SEND -> HotPathCodec.write((ClientFrame.Send) frame, out);
+            case SEND_RUN -> HotPathCodec.write((ClientFrame.SendRun) frame, out);
+            case SEND_CONFIRMED -> HotPathCodec.write((ServerFrame.SendConfirmed) frame, out);
+            case LOG_REACHED -> HotPathCodec.write((ServerFrame.LogReached) frame, out);
+            case DELIVER -> HotPathCodec.write((ServerFrame.Deliver) frame, out);
+            case CREDIT -> HotPathCodec.write((ClientFrame.Credit) frame, out);
+            case RECEIPT -> HotPathCodec.write((ClientFrame.Receipt) frame, out);
+            case ACKNOWLEDGE -> HotPathCodec.write((ClientFrame.Acknowledge) frame, out);
+            case DONE -> HotPathCodec.write((ServerFrame.Done) frame, out);
+            case HELLO -> IrregularFrameCodec.write((ClientFrame.Hello) frame, out);
+            case WELCOME -> IrregularFrameCodec.write((ServerFrame.Welcome) frame, out);
+            case ATTACH -> IrregularFrameCodec.write((ClientFrame.Attach) frame, out);
+            case APPEND -> IrregularFrameCodec.write((ClientFrame.Append) frame, out);
+            case FETCHED -> IrregularFrameCodec.write((ServerFrame.Fetched) frame, out);
+            default -> FrameLayouts.of(type).write(frame, out);
+        }
+    }
+
     private static Frame read(FrameType type, FieldReader in) throws MalformedFrameException {
         return switch (type) {
             case HEARTBEAT -> Heartbeat.INSTANCE;
-            case HELLO -> ClientFrameReader.hello(in);
-            case BYE -> new ClientFrame.Bye();
-            case REAUTHENTICATE -> ClientFrameReader.reauthenticate(in);
-            case MIRROR_CALL -> ClientFrameReader.mirrorCall(in);
-            case ATTACH -> ClientFrameReader.attach(in);
-            case RESUMED -> ClientFrameReader.resumed(in);
-            case OPEN_DESTINATION -> ClientFrameReader.openDestination(in);
-            case OPEN_PRODUCER -> ClientFrameReader.openProducer(in);
-            case SEND -> ClientFrameReader.send(in);
-            case SEND_RUN -> ClientFrameReader.sendRun(in);
-            case SEND_CHUNK -> ClientFrameReader.sendChunk(in);
-            case OPEN_CONSUMER -> ClientFrameReader.openConsumer(in);
-            case CREDIT -> ClientFrameReader.credit(in);
-            case DRAIN -> ClientFrameReader.drain(in);
-            case CLOSE_CONSUMER -> ClientFrameReader.closeConsumer(in);
-            case CLOSE_SESSION -> ClientFrameReader.closeSession(in);
-            case ACKNOWLEDGE -> ClientFrameReader.acknowledge(in);
-            case RELEASE -> ClientFrameReader.release(in);
-            case FETCH_CHUNK -> ClientFrameReader.fetchChunk(in);
-            case COMMIT -> ClientFrameReader.commit(in);
-            case ROLLBACK -> ClientFrameReader.rollback(in);
-            case PREPARE -> ClientFrameReader.prepare(in);
-            case UNSUBSCRIBE -> ClientFrameReader.unsubscribe(in);
-            case ADMIN -> ClientFrameReader.admin(in);
-            case PREPARE_BRANCH -> ClientFrameReader.prepareBranch(in);
-            case DECIDE_BRANCH -> ClientFrameReader.decideBranch(in);
-            case RECOVER_BRANCHES -> ClientFrameReader.recoverBranches(in);
-            case FORGET_BRANCH -> ClientFrameReader.forgetBranch(in);
-            case PROCESSING -> ClientFrameReader.processing(in);
-            case RECEIPT -> ClientFrameReader.receipt(in);
-            case SUSPEND -> ClientFrameReader.suspend(in);
-            case AWAIT_ROOM -> ClientFrameReader.awaitRoom(in);
-            case EXCEED_LIMIT -> ClientFrameReader.exceedLimit(in);
-            case CHECK_ROOM -> ClientFrameReader.checkRoom(in);
-            case GATHER_TOPICS -> ClientFrameReader.gatherTopics(in);
-            case ROUTES_FORGOTTEN -> ClientFrameReader.routesForgotten(in);
-            case APPEND -> ClientFrameReader.append(in);
-            case GROUP_CALL -> ClientFrameReader.groupCall(in);
-            case TRANSACTION_CALL -> ClientFrameReader.transactionCall(in);
-            case READ -> ClientFrameReader.read(in);
-            case FIND_OFFSET -> ClientFrameReader.findOffset(in);
-            case WELCOME -> ServerFrameReader.welcome(in);
-            case REFUSED -> ServerFrameReader.refused(in);
-            case IMAGE -> ServerFrameReader.image(in);
-            case ATTACHED -> ServerFrameReader.attached(in);
-            case DONE -> ServerFrameReader.done(in);
-            case FAILED -> ServerFrameReader.failed(in);
-            case DESTINATION_OPENED -> ServerFrameReader.destinationOpened(in);
-            case PRODUCER_OPENED -> ServerFrameReader.producerOpened(in);
-            case SEND_CONFIRMED -> ServerFrameReader.sendConfirmed(in);
-            case SEND_REJECTED -> ServerFrameReader.sendRejected(in);
-            case NEAR_LIMIT -> ServerFrameReader.nearLimit(in);
-            case FORGET_DESTINATIONS -> ServerFrameReader.forgetDestinations(in);
-            case LOG_REACHED -> ServerFrameReader.logReached(in);
-            case FORGET_ROUTES -> ServerFrameReader.forgetRoutes(in);
-            case CHUNK_CONFIRMED -> ServerFrameReader.chunkConfirmed(in);
-            case DELIVER -> ServerFrameReader.deliver(in);
-            case DRAINED -> ServerFrameReader.drained(in);
-            case CHUNK -> ServerFrameReader.chunk(in);
-            case CONSUMER_CLOSED -> ServerFrameReader.consumerClosed(in);
-            case ROWS -> ServerFrameReader.rows(in);
-            case RECALL -> ServerFrameReader.recall(in);
-            case BRANCH_DECIDED -> ServerFrameReader.branchDecided(in);
-            case BRANCHES -> ServerFrameReader.branches(in);
-            case CLOCK -> ServerFrameReader.clock(in);
-            case THROTTLED -> ServerFrameReader.throttled(in);
-            case LOGIN_PROOF -> ServerFrameReader.loginProof(in);
-            case REAUTHENTICATED -> ServerFrameReader.reauthenticated(in);
-            case MIRROR_REPLY -> ServerFrameReader.mirrorReply(in);
-            case DESTINATION_DELETED -> ServerFrameReader.destinationDeleted(in);
-            case APPENDED -> ServerFrameReader.appended(in);
-            case GROUP_REPLY -> ServerFrameReader.groupReply(in);
-            case TRANSACTION_REPLY -> ServerFrameReader.transactionReply(in);
-            case FETCHED -> ServerFrameReader.fetched(in);
-            case OFFSET_FOUND -> ServerFrameReader.offsetFound(in);
-            case MORE_ROWS -> ServerFrameReader.moreRows(in);
+            case SEND -> HotPathCodec.readSend(in);
+            case SEND_RUN -> HotPathCodec.readSendRun(in);
+            case SEND_CONFIRMED -> HotPathCodec.readSendConfirmed(in);
+            case LOG_REACHED -> HotPathCodec.readLogReached(in);
+            case DELIVER -> HotPathCodec.readDeliver(in);
+            case CREDIT -> HotPathCodec.readCredit(in);
+            case RECEIPT -> HotPathCodec.readReceipt(in);
+            case ACKNOWLEDGE -> HotPathCodec.readAcknowledge(in);
+            case DONE -> HotPathCodec.readDone(in);
+            case HELLO -> IrregularFrameCodec.readHello(in);
+            case WELCOME -> IrregularFrameCodec.readWelcome(in);
+            case ATTACH -> IrregularFrameCodec.readAttach(in);
+            case APPEND -> IrregularFrameCodec.readAppend(in);
+            case FETCHED -> IrregularFrameCodec.readFetched(in);
+            default -> FrameLayouts.of(type).read(in);
         };
     }
 

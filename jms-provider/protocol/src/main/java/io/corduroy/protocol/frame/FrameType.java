@@ -5,7 +5,7 @@ import java.util.IdentityHashMap;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The frame types, each with its wire number and its record. One that the oldest protocol version lacks names its version. */
+/** The frame types, each with its wire number and its record. A type that is newer than the oldest supported protocol version also names its version. */
 public enum FrameType {
     HEARTBEAT(1, Heartbeat.class),
 
@@ -87,7 +87,10 @@ public enum FrameType {
     FORGET_ROUTES(113, ServerFrame.ForgetRoutes.class),
     LOG_REACHED(114, ProtocolVersion.V9, ServerFrame.LogReached.class);
 
-    private static final @Nullable FrameType[] BY_NUMBER = new FrameType[128];
+    /** Higher numbers belong to the transport's multiplexing. */
+    public static final int MAX_NUMBER = 127;
+
+    private static final @Nullable FrameType[] BY_NUMBER = new FrameType[MAX_NUMBER + 1];
     private static final IdentityHashMap<Class<? extends Frame>, FrameType> BY_CLASS =
             new IdentityHashMap<>(BY_NUMBER.length);
 
@@ -124,9 +127,14 @@ public enum FrameType {
         return number >= 0 && number < BY_NUMBER.length ? BY_NUMBER[number] : null;
     }
 
-    /** The wire number: 1 to 127, and never reused. */
+    /** The wire number: 1 to {@link #MAX_NUMBER}, and never reused. */
     public int number() {
         return number;
+    }
+
+    /** The record, whose components are the frame's fields. */
+    public Class<? extends Frame> frameClass() {
+        return frameClass;
     }
 
     /** The oldest supported protocol version that has the type. */
@@ -134,7 +142,7 @@ public enum FrameType {
         return sinceVersion;
     }
 
-    /** Whether a client, or else a server, may send it. */
+    /** Whether a client (true) or a server (false) may send it. */
     public boolean isSentBy(boolean client) {
         return this == HEARTBEAT || client == sentByClient;
     }

@@ -12,6 +12,7 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.Test;
@@ -97,6 +98,9 @@ class PurityTest {
         if (in.equals("java.util")) {
             return !base.getSimpleName().equals("Timer")
                     && !base.getSimpleName().equals("Date");
+        }
+        if (in.equals("java.lang.reflect")) { // FrameLayout reads and constructs the records of frames
+            return Set.of("RecordComponent", "Constructor", "Method").contains(base.getSimpleName());
         }
         if (in.equals("java.net")) {
             return base.getSimpleName().equals("URLDecoder");
