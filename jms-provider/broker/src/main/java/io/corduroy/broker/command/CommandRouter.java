@@ -22,14 +22,14 @@ import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.log.LogFullException;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.frame.ClientFrame;
+import io.corduroy.protocol.frame.FrameType;
 import io.corduroy.protocol.frame.KeptCommand;
 import io.corduroy.protocol.frame.ServerFrame;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import org.jspecify.annotations.Nullable;
 
 /** Routes each client command to its handler. */
-public final class CommandRouter implements ClientFrame.CommandHandler {
+public final class CommandRouter {
     /** Commands that may follow an Attach before its response. */
     private static final int MAX_DEFERRED = 8;
 
@@ -52,7 +52,6 @@ public final class CommandRouter implements ClientFrame.CommandHandler {
     private final IdleDestinations idle;
     private final RelayMigration relays;
     private final StepWaits waits;
-    private @Nullable AttachedClient current;
 
     public CommandRouter(
             PartitionContext context,
@@ -153,20 +152,54 @@ public final class CommandRouter implements ClientFrame.CommandHandler {
             refuse(client, command, ErrorCode.RESOURCE_EXHAUSTED, refusal);
             return;
         }
-        current = client;
         long before = journal.appendedRecords();
-        command.dispatch(this);
+        dispatch(client, command);
         if (client.link.early) {
             EarlyResponses.onExecuted(client, command, before, journal);
         }
     }
 
-    private AttachedClient client() {
-        AttachedClient client = current;
-        if (client == null) {
-            throw new IllegalStateException("no command is being executed");
+    private void dispatch(AttachedClient client, ClientFrame.Command command) {
+        switch (FrameType.of(command)) {
+            case ATTACH -> onAttach(client, (ClientFrame.Attach) command);
+            case RESUMED -> clients.onResumed(client, (ClientFrame.Resumed) command);
+            case CLOSE_SESSION -> clients.onCloseSession(client, (ClientFrame.CloseSession) command);
+            case OPEN_DESTINATION -> opener.onOpen(client, (ClientFrame.OpenDestination) command);
+            case GATHER_TOPICS -> moves.onGather(client.link, (ClientFrame.GatherTopics) command);
+            case ROUTES_FORGOTTEN -> onRoutesForgotten(client, (ClientFrame.RoutesForgotten) command);
+            case OPEN_PRODUCER -> sends.onOpenProducer(client, (ClientFrame.OpenProducer) command);
+            case SEND -> sends.onSend(client, (ClientFrame.Send) command);
+            case SEND_RUN -> ((ClientFrame.SendRun) command).sends().forEach(send -> sends.onSend(client, send));
+            case SEND_CHUNK -> sends.onSendChunk(client, (ClientFrame.SendChunk) command);
+            case AWAIT_ROOM -> sends.onAwaitRoom(client, (ClientFrame.AwaitRoom) command);
+            case EXCEED_LIMIT -> sends.onExceedLimit(client, (ClientFrame.ExceedLimit) command);
+            case CHECK_ROOM -> sends.onCheckRoom(client, (ClientFrame.CheckRoom) command);
+            case OPEN_CONSUMER -> onOpenConsumer(client, (ClientFrame.OpenConsumer) command);
+            case CREDIT -> onCredit(client, (ClientFrame.Credit) command);
+            case SUSPEND -> onSuspend(client, (ClientFrame.Suspend) command);
+            case PROCESSING -> onProcessing(client, (ClientFrame.Processing) command);
+            case DRAIN -> onDrain(client, (ClientFrame.Drain) command);
+            case FETCH_CHUNK -> deliveries.onFetchChunk(client, (ClientFrame.FetchChunk) command);
+            case RECEIPT -> deliveries.receipts.onReceipt(client, (ClientFrame.Receipt) command);
+            case ACKNOWLEDGE -> deliveries.onAcknowledge(client, (ClientFrame.Acknowledge) command);
+            case RELEASE -> deliveries.onRelease(client, (ClientFrame.Release) command);
+            case CLOSE_CONSUMER -> subscriptions.onCloseConsumer(client, (ClientFrame.CloseConsumer) command);
+            case UNSUBSCRIBE -> onUnsubscribe(client, (ClientFrame.Unsubscribe) command);
+            case COMMIT -> onCommit(client, (ClientFrame.Commit) command);
+            case ROLLBACK -> onRollback(client, (ClientFrame.Rollback) command);
+            case PREPARE -> onPrepare(client, (ClientFrame.Prepare) command);
+            case PREPARE_BRANCH -> onPrepareBranch(client, (ClientFrame.PrepareBranch) command);
+            case DECIDE_BRANCH -> branches.onDecide(client, (ClientFrame.DecideBranch) command);
+            case RECOVER_BRANCHES -> branches.onRecover(client, (ClientFrame.RecoverBranches) command);
+            case FORGET_BRANCH -> branches.onForget(client, (ClientFrame.ForgetBranch) command);
+            case APPEND -> onAppend(client, (ClientFrame.Append) command);
+            case READ -> streams.onRead(client, (ClientFrame.Read) command);
+            case FIND_OFFSET -> streams.onFindOffset(client, (ClientFrame.FindOffset) command);
+            case GROUP_CALL -> groups.onCall(client, (ClientFrame.GroupCall) command);
+            case TRANSACTION_CALL -> kafka.onCall(client, (ClientFrame.TransactionCall) command);
+            case ADMIN -> onAdmin(client, (ClientFrame.Admin) command);
+            default -> throw new IllegalStateException("no handler for " + FrameType.of(command));
         }
-        return client;
     }
 
     /** Rejects a command of any type. */
@@ -180,9 +213,7 @@ public final class CommandRouter implements ClientFrame.CommandHandler {
         }
     }
 
-    @Override
-    public void onAttach(ClientFrame.Attach command) {
-        AttachedClient client = client();
+    private void onAttach(AttachedClient client, ClientFrame.Attach command) {
         clients.onAttach(client, command, () -> {
             while (!client.deferred.isEmpty()) {
                 route(client, client.deferred.remove());
@@ -190,45 +221,12 @@ public final class CommandRouter implements ClientFrame.CommandHandler {
         });
     }
 
-    @Override
-    public void onResumed(ClientFrame.Resumed command) {
-        clients.onResumed(client(), command);
+    private void onRoutesForgotten(AttachedClient client, ClientFrame.RoutesForgotten command) {
+        moves.onRoutesForgotten(client, command.round());
+        idle.onForgotten(client, command.round());
     }
 
-    @Override
-    public void onOpenDestination(ClientFrame.OpenDestination command) {
-        opener.onOpen(client(), command);
-    }
-
-    @Override
-    public void onGatherTopics(ClientFrame.GatherTopics command) {
-        moves.onGather(client().link, command);
-    }
-
-    @Override
-    public void onRoutesForgotten(ClientFrame.RoutesForgotten command) {
-        moves.onRoutesForgotten(client(), command.round());
-        idle.onForgotten(client(), command.round());
-    }
-
-    @Override
-    public void onOpenProducer(ClientFrame.OpenProducer command) {
-        sends.onOpenProducer(client(), command);
-    }
-
-    @Override
-    public void onSend(ClientFrame.Send command) {
-        sends.onSend(client(), command);
-    }
-
-    @Override
-    public void onSendChunk(ClientFrame.SendChunk command) {
-        sends.onSendChunk(client(), command);
-    }
-
-    @Override
-    public void onOpenConsumer(ClientFrame.OpenConsumer command) {
-        AttachedClient client = client();
+    private void onOpenConsumer(AttachedClient client, ClientFrame.OpenConsumer command) {
         subscriptions.onOpenConsumer(client, command, new ConsumerHandler.Replacement() {
             @Override
             public boolean start(Subscription replaced, Runnable deleteHere, Runnable onFailed) {
@@ -244,9 +242,8 @@ public final class CommandRouter implements ClientFrame.CommandHandler {
         });
     }
 
-    @Override
-    public void onCredit(ClientFrame.Credit command) {
-        Consumer consumer = client().consumers.get(command.consumerId());
+    private void onCredit(AttachedClient client, ClientFrame.Credit command) {
+        Consumer consumer = client.consumers.get(command.consumerId());
         if (consumer == null || consumer.isClosed()) {
             return;
         }
@@ -258,37 +255,24 @@ public final class CommandRouter implements ClientFrame.CommandHandler {
         }
     }
 
-    @Override
-    public void onSuspend(ClientFrame.Suspend command) {
-        Consumer consumer = client().consumers.get(command.consumerId());
+    private void onSuspend(AttachedClient client, ClientFrame.Suspend command) {
+        Consumer consumer = client.consumers.get(command.consumerId());
         if (consumer != null && !consumer.isClosed()) {
             consumer.suspend(command.partition());
         }
     }
 
-    @Override
-    public void onProcessing(ClientFrame.Processing command) {
-        Consumer consumer = client().consumers.get(command.consumerId());
+    private void onProcessing(AttachedClient client, ClientFrame.Processing command) {
+        Consumer consumer = client.consumers.get(command.consumerId());
         if (consumer != null) {
             consumer.onProcessing(command.ranges());
         }
     }
 
-    @Override
-    public void onRead(ClientFrame.Read command) {
-        streams.onRead(client(), command);
-    }
-
-    @Override
-    public void onFindOffset(ClientFrame.FindOffset command) {
-        streams.onFindOffset(client(), command);
-    }
-
-    @Override
-    public void onDrain(ClientFrame.Drain command) {
-        Consumer consumer = client().consumers.get(command.consumerId());
+    private void onDrain(AttachedClient client, ClientFrame.Drain command) {
+        Consumer consumer = client.consumers.get(command.consumerId());
         if (consumer == null || consumer.isClosed()) { // another thread may have closed its session
-            client().link.send(new ServerFrame.Drained(partition, command.requestId(), command.consumerId()));
+            client.link.send(new ServerFrame.Drained(partition, command.requestId(), command.consumerId()));
         } else if (command.lentBytes() > 0) {
             consumer.borrow(partition, command.requestId(), command.lentBytes());
         } else {
@@ -296,117 +280,47 @@ public final class CommandRouter implements ClientFrame.CommandHandler {
         }
     }
 
-    @Override
-    public void onCloseConsumer(ClientFrame.CloseConsumer command) {
-        subscriptions.onCloseConsumer(client(), command);
-    }
-
-    @Override
-    public void onCloseSession(ClientFrame.CloseSession command) {
-        clients.onCloseSession(client(), command);
-    }
-
-    @Override
-    public void onReceipt(ClientFrame.Receipt command) {
-        deliveries.receipts.onReceipt(client(), command);
-    }
-
-    @Override
-    public void onAcknowledge(ClientFrame.Acknowledge command) {
-        deliveries.onAcknowledge(client(), command);
-    }
-
-    @Override
-    public void onRelease(ClientFrame.Release command) {
-        deliveries.onRelease(client(), command);
-    }
-
-    @Override
-    public void onFetchChunk(ClientFrame.FetchChunk command) {
-        deliveries.onFetchChunk(client(), command);
-    }
-
-    @Override
-    public void onCommit(ClientFrame.Commit command) {
-        if (!awaitsBlockedSends(command.requestId(), command.sessionId(), command.transaction())) {
-            transactions.onCommit(client(), command);
+    private void onCommit(AttachedClient client, ClientFrame.Commit command) {
+        if (!awaitsBlockedSends(client, command.requestId(), command.sessionId(), command.transaction())) {
+            transactions.onCommit(client, command);
         }
     }
 
     /** Tells the client to ask again after the sends of the transaction that were blocked, if there are any. */
-    private boolean awaitsBlockedSends(long requestId, int session, long transaction) {
-        boolean blocked = sends.hasBlocked(client(), session, transaction);
+    private boolean awaitsBlockedSends(AttachedClient client, long requestId, int session, long transaction) {
+        boolean blocked = sends.hasBlocked(client, session, transaction);
         if (blocked) {
-            client().link.failed(requestId, ErrorCode.SEND_BLOCKED, "a send of the transaction is blocked");
+            client.link.failed(requestId, ErrorCode.SEND_BLOCKED, "a send of the transaction is blocked");
         }
         return blocked;
     }
 
-    @Override
-    public void onAwaitRoom(ClientFrame.AwaitRoom command) {
-        sends.onAwaitRoom(client(), command);
+    private void onRollback(AttachedClient client, ClientFrame.Rollback command) {
+        transactions.onRollback(client, command);
+        sends.onRollback(client, command.sessionId());
     }
 
-    @Override
-    public void onExceedLimit(ClientFrame.ExceedLimit command) {
-        sends.onExceedLimit(client(), command);
-    }
-
-    @Override
-    public void onCheckRoom(ClientFrame.CheckRoom command) {
-        sends.onCheckRoom(client(), command);
-    }
-
-    @Override
-    public void onRollback(ClientFrame.Rollback command) {
-        transactions.onRollback(client(), command);
-        sends.onRollback(client(), command.sessionId());
-    }
-
-    @Override
-    public void onPrepare(ClientFrame.Prepare command) {
-        if (!awaitsBlockedSends(command.requestId(), command.sessionId(), command.transaction())) {
-            transactions.onPrepare(client(), command);
+    private void onPrepare(AttachedClient client, ClientFrame.Prepare command) {
+        if (!awaitsBlockedSends(client, command.requestId(), command.sessionId(), command.transaction())) {
+            transactions.onPrepare(client, command);
         }
     }
 
-    @Override
-    public void onPrepareBranch(ClientFrame.PrepareBranch command) {
-        if (!awaitsBlockedSends(command.requestId(), command.sessionId(), command.transaction())) {
-            branches.onPrepare(client(), command);
+    private void onPrepareBranch(AttachedClient client, ClientFrame.PrepareBranch command) {
+        if (!awaitsBlockedSends(client, command.requestId(), command.sessionId(), command.transaction())) {
+            branches.onPrepare(client, command);
         }
     }
 
-    @Override
-    public void onDecideBranch(ClientFrame.DecideBranch command) {
-        branches.onDecide(client(), command);
-    }
-
-    @Override
-    public void onRecoverBranches(ClientFrame.RecoverBranches command) {
-        branches.onRecover(client(), command);
-    }
-
-    @Override
-    public void onForgetBranch(ClientFrame.ForgetBranch command) {
-        branches.onForget(client(), command);
-    }
-
-    @Override
-    public void onUnsubscribe(ClientFrame.Unsubscribe command) {
-        AttachedClient client = client();
+    private void onUnsubscribe(AttachedClient client, ClientFrame.Unsubscribe command) {
         administration.operations().onUnsubscribe(client, command, () -> subscriptions.onUnsubscribe(client, command));
     }
 
-    @Override
-    public void onAdmin(ClientFrame.Admin command) {
-        AttachedClient client = client();
+    private void onAdmin(AttachedClient client, ClientFrame.Admin command) {
         EarlyResponses.whenVisible(client, command, journal, () -> administration.onAdmin(client, command));
     }
 
-    @Override
-    public void onAppend(ClientFrame.Append command) {
-        AttachedClient client = client();
+    private void onAppend(AttachedClient client, ClientFrame.Append command) {
         long before = journal.appendedRecords();
         sends.onAppend(client, command);
         long messages = journal.appendedRecords() - before - 1; // one record heads the batch
@@ -414,15 +328,5 @@ public final class CommandRouter implements ClientFrame.CommandHandler {
             client.work.yieldUntilApplied();
             client.work.then(client.work::yieldUntilApplied); // and for what others have appended meanwhile
         }
-    }
-
-    @Override
-    public void onGroupCall(ClientFrame.GroupCall command) {
-        groups.onCall(client(), command);
-    }
-
-    @Override
-    public void onTransactionCall(ClientFrame.TransactionCall command) {
-        kafka.onCall(client(), command);
     }
 }

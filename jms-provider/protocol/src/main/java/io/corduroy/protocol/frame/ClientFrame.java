@@ -26,33 +26,6 @@ import java.util.Optional;
  */
 public sealed interface ClientFrame extends Frame {
 
-    /** One method per kind of frame. */
-    interface Handler {
-        void onHello(Hello frame);
-
-        void onBye(Bye frame);
-
-        /** Only a handler that accepts access tokens needs it. */
-        default void onReauthenticate(Reauthenticate frame) {
-            throw new UnsupportedOperationException("Reauthenticate");
-        }
-
-        /** Only a handler that serves mirrors needs it. */
-        default void onMirrorCall(MirrorCall frame) {
-            throw new UnsupportedOperationException("MirrorCall");
-        }
-
-        void onCommand(Command frame);
-    }
-
-    /** Calls the handler's method for this frame type. */
-    void dispatch(Handler handler);
-
-    @Override
-    default int typeNumber() {
-        return FrameType.of(this).number();
-    }
-
     /**
      * Starts the handshake. The response is {@link ServerFrame.Welcome}, or {@link ServerFrame.Refused} and a closed
      * link.
@@ -103,11 +76,6 @@ public sealed interface ClientFrame extends Frame {
                     minVersion, maxVersion, instance, clientId, user, password, heartbeatMs, resumable, product, newer);
         }
 
-        @Override
-        public void dispatch(Handler handler) {
-            handler.onHello(this);
-        }
-
         /** Without the password. */
         @Override
         public String toString() {
@@ -119,23 +87,13 @@ public sealed interface ClientFrame extends Frame {
      * Closes the connection for good, with its sessions, temporary destinations and open transactions. The server
      * closes the link after it has responded to all earlier commands.
      */
-    record Bye() implements ClientFrame {
-        @Override
-        public void dispatch(Handler handler) {
-            handler.onBye(this);
-        }
-    }
+    record Bye() implements ClientFrame {}
 
     /**
      * Replaces the link's access token with a newer one of the same user. Commands continue meanwhile. The response is
      * {@link ServerFrame.Reauthenticated}, or {@link ServerFrame.Refused} and a closed link. Only one may be outstanding.
      */
     record Reauthenticate(String token) implements ClientFrame {
-        @Override
-        public void dispatch(Handler handler) {
-            handler.onReauthenticate(this);
-        }
-
         /** Without the token. */
         @Override
         public String toString() {
@@ -149,12 +107,7 @@ public sealed interface ClientFrame extends Frame {
      *
      * @param request an encoded {@code MirrorRequest}
      */
-    record MirrorCall(long requestId, ByteBuffer request) implements ClientFrame {
-        @Override
-        public void dispatch(Handler handler) {
-            handler.onMirrorCall(this);
-        }
-    }
+    record MirrorCall(long requestId, ByteBuffer request) implements ClientFrame {}
 
     /** A command to one partition. */
     sealed interface Command extends ClientFrame {
@@ -165,105 +118,6 @@ public sealed interface ClientFrame extends Frame {
         default long requestId() {
             return 0;
         }
-
-        /** Calls the handler's method for this command type. */
-        void dispatch(CommandHandler handler);
-
-        @Override
-        default void dispatch(Handler handler) {
-            handler.onCommand(this);
-        }
-    }
-
-    /** One method per command. */
-    interface CommandHandler {
-        void onAttach(Attach command);
-
-        void onResumed(Resumed command);
-
-        void onOpenDestination(OpenDestination command);
-
-        void onOpenProducer(OpenProducer command);
-
-        void onSend(Send command);
-
-        void onSendChunk(SendChunk command);
-
-        default void onAppend(Append command) {}
-
-        default void onGroupCall(GroupCall command) {}
-
-        default void onTransactionCall(TransactionCall command) {}
-
-        void onOpenConsumer(OpenConsumer command);
-
-        void onCredit(Credit command);
-
-        /** Only a handler that blocks sends receives it. */
-        default void onAwaitRoom(AwaitRoom command) {}
-
-        /** Only a handler that blocks sends receives it. */
-        default void onExceedLimit(ExceedLimit command) {}
-
-        /** Receives a {@link CheckRoom}. */
-        default void onCheckRoom(CheckRoom command) {}
-
-        /** Only a handler of one of several log partitions receives it. */
-        default void onGatherTopics(GatherTopics command) {}
-
-        /** Only a handler that sends {@link ServerFrame.ForgetRoutes} receives it. */
-        default void onRoutesForgotten(RoutesForgotten command) {}
-
-        /** Needs no response, so a handler may ignore it. */
-        default void onProcessing(Processing command) {}
-
-        default void onSendRun(SendRun command) {
-            command.sends().forEach(this::onSend);
-        }
-
-        /** An Acknowledge follows, so a handler may ignore it. */
-        default void onReceipt(Receipt command) {}
-
-        /** Needs no response, so a handler may ignore it. */
-        default void onSuspend(Suspend command) {}
-
-        void onDrain(Drain command);
-
-        default void onRead(Read command) {
-            throw new UnsupportedOperationException("Read");
-        }
-
-        default void onFindOffset(FindOffset command) {
-            throw new UnsupportedOperationException("FindOffset");
-        }
-
-        void onCloseConsumer(CloseConsumer command);
-
-        void onCloseSession(CloseSession command);
-
-        void onAcknowledge(Acknowledge command);
-
-        void onRelease(Release command);
-
-        void onFetchChunk(FetchChunk command);
-
-        void onCommit(Commit command);
-
-        void onRollback(Rollback command);
-
-        void onPrepare(Prepare command);
-
-        void onPrepareBranch(PrepareBranch command);
-
-        void onDecideBranch(DecideBranch command);
-
-        void onRecoverBranches(RecoverBranches command);
-
-        void onForgetBranch(ForgetBranch command);
-
-        void onUnsubscribe(Unsubscribe command);
-
-        void onAdmin(Admin command);
     }
 
     /**
@@ -306,20 +160,10 @@ public sealed interface ClientFrame extends Frame {
         public Frame forVersion(int version) {
             return WireFeature.LOG_POINTS.isIn(version) ? this : new Attach(partition, requestId, client, early);
         }
-
-        @Override
-        public void dispatch(CommandHandler handler) {
-            handler.onAttach(this);
-        }
     }
 
     /** Ends resumption: the broker releases the deliveries that were not claimed. The response is Done. */
-    record Resumed(int partition, long requestId) implements Command {
-        @Override
-        public void dispatch(CommandHandler handler) {
-            handler.onResumed(this);
-        }
-    }
+    record Resumed(int partition, long requestId) implements Command {}
 
     /**
      * Resolves a destination and optionally creates it. The response is {@link ServerFrame.DestinationOpened}. Only the
@@ -352,11 +196,6 @@ public sealed interface ClientFrame extends Frame {
         public OpenDestination(int partition, long requestId, DestinationName destination, boolean create) {
             this(partition, requestId, destination, create, Map.of());
         }
-
-        @Override
-        public void dispatch(CommandHandler handler) {
-            handler.onOpenDestination(this);
-        }
     }
 
     /**
@@ -370,11 +209,6 @@ public sealed interface ClientFrame extends Frame {
         /** Opens a producer for the first time. */
         public OpenProducer(int partition, long requestId, int sessionId) {
             this(partition, requestId, sessionId, 0);
-        }
-
-        @Override
-        public void dispatch(CommandHandler handler) {
-            handler.onOpenProducer(this);
         }
     }
 
@@ -525,11 +359,6 @@ public sealed interface ClientFrame extends Frame {
                     bytes,
                     fireAndForget);
         }
-
-        @Override
-        public void dispatch(CommandHandler handler) {
-            handler.onSend(this);
-        }
     }
 
     /**
@@ -562,11 +391,6 @@ public sealed interface ClientFrame extends Frame {
         public int partition() {
             return sends.get(0).partition();
         }
-
-        @Override
-        public void dispatch(CommandHandler handler) {
-            handler.onSendRun(this);
-        }
     }
 
     /**
@@ -579,12 +403,7 @@ public sealed interface ClientFrame extends Frame {
      * @param bytes a part of the body
      */
     record SendChunk(int partition, long producer, long sequence, int chunk, boolean persistent, ByteBuffer bytes)
-            implements Command {
-        @Override
-        public void dispatch(CommandHandler handler) {
-            handler.onSendChunk(this);
-        }
-    }
+            implements Command {}
 
     /**
      * Opens a consumer, creating its subscription if necessary. The response is {@link ServerFrame.Done} or
@@ -667,11 +486,6 @@ public sealed interface ClientFrame extends Frame {
                 return this == BROWSE || this == BROWSE_RETAINED;
             }
         }
-
-        @Override
-        public void dispatch(CommandHandler handler) {
-            handler.onOpenConsumer(this);
-        }
     }
 
     /**
@@ -689,11 +503,6 @@ public sealed interface ClientFrame extends Frame {
         public Credit(int partition, int consumerId, int add) {
             this(partition, consumerId, add, 0, 0);
         }
-
-        @Override
-        public void dispatch(CommandHandler handler) {
-            handler.onCredit(this);
-        }
     }
 
     /**
@@ -704,24 +513,14 @@ public sealed interface ClientFrame extends Frame {
      * @param maxWaitMs after this time the producer's sends are accepted beyond the limit, because its session is
      *     closing; 0: never
      */
-    record AwaitRoom(int partition, long requestId, long producer, int maxWaitMs) implements Command {
-        @Override
-        public void dispatch(CommandHandler handler) {
-            handler.onAwaitRoom(this);
-        }
-    }
+    record AwaitRoom(int partition, long requestId, long producer, int maxWaitMs) implements Command {}
 
     /**
      * Takes the place of {@link AwaitRoom} for a client that cannot keep the blocked message. The broker accepts the producer's
      * next send beyond the limit, so the client repeats it at once. {@link ServerFrame.Done} comes when the destination has room
      * again, or at once if an earlier such request still waits for that.
      */
-    record ExceedLimit(int partition, long requestId, long producer) implements Command {
-        @Override
-        public void dispatch(CommandHandler handler) {
-            handler.onExceedLimit(this);
-        }
-    }
+    record ExceedLimit(int partition, long requestId, long producer) implements Command {}
 
     /**
      * Asks whether a gateway may grant credit for a destination. It is full if a message has recently overflowed it, in
@@ -733,66 +532,36 @@ public sealed interface ClientFrame extends Frame {
      * @param producer the one that waits in the line; 0 for none
      * @param destination with its queue partition
      */
-    record CheckRoom(int partition, long requestId, long producer, DestinationName destination) implements Command {
-        @Override
-        public void dispatch(CommandHandler handler) {
-            handler.onCheckRoom(this);
-        }
-    }
+    record CheckRoom(int partition, long requestId, long producer, DestinationName destination) implements Command {}
 
     /**
      * Precedes a subscription to a wildcard topic. The partition moves the matching topics to log partition 1 as far as it
      * can, and then responds with Done.
      */
-    record GatherTopics(int partition, long requestId, DestinationName wildcard) implements Command {
-        @Override
-        public void dispatch(CommandHandler handler) {
-            handler.onGatherTopics(this);
-        }
-    }
+    record GatherTopics(int partition, long requestId, DestinationName wildcard) implements Command {}
 
     /**
      * Responds to {@link ServerFrame.ForgetRoutes}: every send that begins from now on opens its topic again. No response.
      */
-    record RoutesForgotten(int partition, long round) implements Command {
-        @Override
-        public void dispatch(CommandHandler handler) {
-            handler.onRoutesForgotten(this);
-        }
-    }
+    record RoutesForgotten(int partition, long round) implements Command {}
 
     /**
      * The application is about to get a redelivered message. If the client is then lost, this message may become a dead letter,
      * and those that were only prefetched may not. No response.
      */
-    record Processing(int partition, int consumerId, List<LaneRange> ranges) implements Command {
-        @Override
-        public void dispatch(CommandHandler handler) {
-            handler.onProcessing(this);
-        }
-    }
+    record Processing(int partition, int consumerId, List<LaneRange> ranges) implements Command {}
 
     /**
      * The application has consumed a message, and an {@link Acknowledge} that includes it follows. If that is late or the
      * link ends first, the broker acknowledges the message itself. No response.
      */
-    record Receipt(int partition, int consumerId, int lane, long sequence) implements Command {
-        @Override
-        public void dispatch(CommandHandler handler) {
-            handler.onReceipt(this);
-        }
-    }
+    record Receipt(int partition, int consumerId, int lane, long sequence) implements Command {}
 
     /**
      * The consumer's connection is stopped. The broker cancels the consumer's credit and sends {@link ServerFrame.Recall},
      * unless one is outstanding. New credit resumes delivery.
      */
-    record Suspend(int partition, int consumerId) implements Command {
-        @Override
-        public void dispatch(CommandHandler handler) {
-            handler.onSuspend(this);
-        }
-    }
+    record Suspend(int partition, int consumerId) implements Command {}
 
     /**
      * Requests the messages that are available now. {@link ServerFrame.Drained} follows the last delivery that the
@@ -807,11 +576,6 @@ public sealed interface ClientFrame extends Frame {
         public Drain(int partition, long requestId, int consumerId) {
             this(partition, requestId, consumerId, 0);
         }
-
-        @Override
-        public void dispatch(CommandHandler handler) {
-            handler.onDrain(this);
-        }
     }
 
     /**
@@ -821,23 +585,13 @@ public sealed interface ClientFrame extends Frame {
      *
      * @param kept deliveries the application saw
      */
-    record CloseConsumer(int partition, long requestId, int consumerId, List<LaneRange> kept) implements Command {
-        @Override
-        public void dispatch(CommandHandler handler) {
-            handler.onCloseConsumer(this);
-        }
-    }
+    record CloseConsumer(int partition, long requestId, int consumerId, List<LaneRange> kept) implements Command {}
 
     /**
      * Closes a session: rolls back its transaction, releases its deliveries as counted, and removes its producer. The
      * response is Done.
      */
-    record CloseSession(int partition, long requestId, int sessionId) implements Command {
-        @Override
-        public void dispatch(CommandHandler handler) {
-            handler.onCloseSession(this);
-        }
-    }
+    record CloseSession(int partition, long requestId, int sessionId) implements Command {}
 
     /**
      * Acknowledges deliveries of one consumer. Done follows when the acknowledgment is durable, or has been added to
@@ -867,11 +621,6 @@ public sealed interface ClientFrame extends Frame {
                 long transaction,
                 List<LaneRange> ranges) {
             this(partition, requestId, sessionId, consumerId, transaction, ranges, false);
-        }
-
-        @Override
-        public void dispatch(CommandHandler handler) {
-            handler.onAcknowledge(this);
         }
     }
 
@@ -964,21 +713,11 @@ public sealed interface ClientFrame extends Frame {
         public Frame forVersion(int version) {
             return version >= sinceVersion() ? this : report(partition, requestId, consumerId, ranges);
         }
-
-        @Override
-        public void dispatch(CommandHandler handler) {
-            handler.onRelease(this);
-        }
     }
 
     /** Requests one chunk of a large message that the consumer holds or browses. The response is Chunk or Failed. */
     record FetchChunk(int partition, long requestId, int consumerId, int lane, long sequence, int chunk)
-            implements Command {
-        @Override
-        public void dispatch(CommandHandler handler) {
-            handler.onFetchChunk(this);
-        }
-    }
+            implements Command {}
 
     /**
      * Commits the sends and acknowledgments of a transaction on this partition. The response is Done once durable, or
@@ -995,23 +734,13 @@ public sealed interface ClientFrame extends Frame {
      * @param acknowledgments the expected number of acknowledged messages
      */
     record Commit(int partition, long requestId, int sessionId, long transaction, long sends, long acknowledgments)
-            implements Command {
-        @Override
-        public void dispatch(CommandHandler handler) {
-            handler.onCommit(this);
-        }
-    }
+            implements Command {}
 
     /**
      * Rolls a transaction back: discards its sends and undoes its acknowledgments. The session still holds the
      * deliveries. The response is Done.
      */
-    record Rollback(int partition, long requestId, int sessionId, long transaction) implements Command {
-        @Override
-        public void dispatch(CommandHandler handler) {
-            handler.onRollback(this);
-        }
-    }
+    record Rollback(int partition, long requestId, int sessionId, long transaction) implements Command {}
 
     /**
      * First phase of a transaction across partitions. The response is Done once this part is durably prepared, or
@@ -1035,11 +764,6 @@ public sealed interface ClientFrame extends Frame {
             implements Command {
         public Prepare {
             participants = List.copyOf(participants);
-        }
-
-        @Override
-        public void dispatch(CommandHandler handler) {
-            handler.onPrepare(this);
         }
     }
 
@@ -1097,11 +821,6 @@ public sealed interface ClientFrame extends Frame {
                     participants,
                     false);
         }
-
-        @Override
-        public void dispatch(CommandHandler handler) {
-            handler.onPrepareBranch(this);
-        }
     }
 
     /**
@@ -1109,32 +828,17 @@ public sealed interface ClientFrame extends Frame {
      * reports the durable outcome, which may differ from the requested one. Idempotent: outcomes are remembered for a
      * while.
      */
-    record DecideBranch(int partition, long requestId, BranchId branch, boolean commit) implements Command {
-        @Override
-        public void dispatch(CommandHandler handler) {
-            handler.onDecideBranch(this);
-        }
-    }
+    record DecideBranch(int partition, long requestId, BranchId branch, boolean commit) implements Command {}
 
     /**
      * Lists prepared and heuristically completed branches. The response is {@link ServerFrame.Branches}.
      *
      * @param after 0, or the cursor from the previous response
      */
-    record RecoverBranches(int partition, long requestId, long after) implements Command {
-        @Override
-        public void dispatch(CommandHandler handler) {
-            handler.onRecoverBranches(this);
-        }
-    }
+    record RecoverBranches(int partition, long requestId, long after) implements Command {}
 
     /** Forgets a heuristic outcome. The response, {@link ServerFrame.BranchDecided}, reports that outcome. */
-    record ForgetBranch(int partition, long requestId, BranchId branch) implements Command {
-        @Override
-        public void dispatch(CommandHandler handler) {
-            handler.onForgetBranch(this);
-        }
-    }
+    record ForgetBranch(int partition, long requestId, BranchId branch) implements Command {}
 
     /**
      * Deletes a durable subscription that has no active consumer (8.3.3). The response is Done, or Failed with
@@ -1151,11 +855,6 @@ public sealed interface ClientFrame extends Frame {
         public Unsubscribe(int partition, long requestId, SubscriptionSpec subscription, boolean anyKind) {
             this(partition, requestId, subscription, anyKind, "");
         }
-
-        @Override
-        public void dispatch(CommandHandler handler) {
-            handler.onUnsubscribe(this);
-        }
     }
 
     /**
@@ -1166,12 +865,6 @@ public sealed interface ClientFrame extends Frame {
      * @param arguments the values by name
      */
     record Admin(int partition, long requestId, String verb, Map<String, String> arguments) implements Command {
-
-        @Override
-        public void dispatch(CommandHandler handler) {
-            handler.onAdmin(this);
-        }
-
         /** Without the values, which may be secret. */
         @Override
         public String toString() {
@@ -1308,11 +1001,6 @@ public sealed interface ClientFrame extends Frame {
         public int messageCount() {
             return summary.isPresent() ? summary.get().count() : MessageBatch.count(messages);
         }
-
-        @Override
-        public void dispatch(CommandHandler handler) {
-            handler.onAppend(this);
-        }
     }
 
     /**
@@ -1320,24 +1008,14 @@ public sealed interface ClientFrame extends Frame {
      *
      * @param request an encoded {@code GroupRequest}
      */
-    record GroupCall(int partition, long requestId, ByteBuffer request) implements Command {
-        @Override
-        public void dispatch(CommandHandler handler) {
-            handler.onGroupCall(this);
-        }
-    }
+    record GroupCall(int partition, long requestId, ByteBuffer request) implements Command {}
 
     /**
      * A request about a Kafka transaction. The response is {@link ServerFrame.TransactionReply}.
      *
      * @param request an encoded {@code TransactionRequest}
      */
-    record TransactionCall(int partition, long requestId, ByteBuffer request) implements Command {
-        @Override
-        public void dispatch(CommandHandler handler) {
-            handler.onTransactionCall(this);
-        }
-    }
+    record TransactionCall(int partition, long requestId, ByteBuffer request) implements Command {}
 
     /**
      * Reads consecutive messages of a stream partition, without a subscription. The response is {@link ServerFrame.Fetched}.
@@ -1366,7 +1044,6 @@ public sealed interface ClientFrame extends Frame {
             boolean kafkaBatches,
             Optional<KafkaBatchSink> sink)
             implements Command {
-
         /** Reads into the response only. */
         public Read(
                 int partition,
@@ -1433,11 +1110,6 @@ public sealed interface ClientFrame extends Frame {
                 String selector) {
             this(partition, requestId, destinationId, readerId, offset, maxBytes, waitMs, selector, false, false);
         }
-
-        @Override
-        public void dispatch(CommandHandler handler) {
-            handler.onRead(this);
-        }
     }
 
     /**
@@ -1453,11 +1125,6 @@ public sealed interface ClientFrame extends Frame {
         /** Searches below the stable offset. */
         public FindOffset(int partition, long requestId, int destinationId, long timestampMs) {
             this(partition, requestId, destinationId, timestampMs, false);
-        }
-
-        @Override
-        public void dispatch(CommandHandler handler) {
-            handler.onFindOffset(this);
         }
     }
 }

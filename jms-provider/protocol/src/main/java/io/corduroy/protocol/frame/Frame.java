@@ -10,9 +10,6 @@ package io.corduroy.protocol.frame;
  */
 public sealed interface Frame permits ClientFrame, ServerFrame, Heartbeat {
 
-    /** The wire number of this frame's {@link FrameType}. */
-    int typeNumber();
-
     /** The oldest protocol version that can express this frame. A frame with fields of a later version overrides it. */
     default int sinceVersion() {
         return FrameType.of(this).sinceVersion();

@@ -7,9 +7,4 @@ public record Heartbeat() implements Frame {
 
     /** A peer that is silent for this many intervals is considered dead. */
     public static final int MISSED_AT_MOST = 3;
-
-    @Override
-    public int typeNumber() {
-        return FrameType.HEARTBEAT.number();
-    }
 }

@@ -17,89 +17,6 @@ import java.util.Optional;
 /** A frame from server to client. */
 public sealed interface ServerFrame extends Frame {
 
-    /** One method per kind of frame. */
-    interface Handler {
-        void onWelcome(Welcome frame);
-
-        void onRefused(Refused frame);
-
-        void onImage(Image frame);
-
-        default void onClock(Clock frame) {}
-
-        default void onThrottled(Throttled frame) {}
-
-        default void onReauthenticated(Reauthenticated frame) {}
-
-        /** The connection has a new proof of its login. */
-        default void onLoginProof(LoginProof frame) {}
-
-        default void onMirrorReply(MirrorReply frame) {}
-
-        void onAttached(Attached frame);
-
-        void onDone(Done frame);
-
-        void onFailed(Failed frame);
-
-        void onDestinationOpened(DestinationOpened frame);
-
-        void onProducerOpened(ProducerOpened frame);
-
-        void onSendConfirmed(SendConfirmed frame);
-
-        void onSendRejected(SendRejected frame);
-
-        default void onNearLimit(NearLimit frame) {}
-
-        default void onLogReached(LogReached frame) {}
-
-        default void onForgetRoutes(ForgetRoutes frame) {}
-
-        /** A client that ignores it keeps those destinations from being deleted. */
-        default void onForgetDestinations(ForgetDestinations frame) {}
-
-        default void onAppended(Appended frame) {}
-
-        default void onGroupReply(GroupReply frame) {}
-
-        default void onTransactionReply(TransactionReply frame) {}
-
-        void onChunkConfirmed(ChunkConfirmed frame);
-
-        void onDeliver(Deliver frame);
-
-        void onDrained(Drained frame);
-
-        default void onFetched(Fetched frame) {}
-
-        default void onOffsetFound(OffsetFound frame) {}
-
-        void onChunk(Chunk frame);
-
-        void onConsumerClosed(ConsumerClosed frame);
-
-        void onRows(Rows frame);
-
-        default void onMoreRows(MoreRows frame) {}
-
-        void onRecall(Recall frame);
-
-        default void onDestinationDeleted(DestinationDeleted frame) {}
-
-        void onBranchDecided(BranchDecided frame);
-
-        void onBranches(Branches frame);
-    }
-
-    /** Calls the handler's method for this frame type. */
-    void dispatch(Handler handler);
-
-    @Override
-    default int typeNumber() {
-        return FrameType.of(this).number();
-    }
-
     /** The sending partition; 0 for the node or the cluster as a whole. */
     default int partition() {
         return 0;
@@ -187,56 +104,26 @@ public sealed interface ServerFrame extends Frame {
                 int heartbeatMs) {
             this(version, node, image, maxFrameBytes, maxMessageBytes, wholeBytes, chunkBytes, heartbeatMs, "", false);
         }
-
-        @Override
-        public void dispatch(Handler handler) {
-            handler.onWelcome(this);
-        }
     }
 
     /** The server rejects or ends the link, and closes it after this frame. */
-    record Refused(ErrorCode code, String text) implements ServerFrame {
-        @Override
-        public void dispatch(Handler handler) {
-            handler.onRefused(this);
-        }
-    }
+    record Refused(ErrorCode code, String text) implements ServerFrame {}
 
     /** The server's clock in milliseconds since 1970, sent periodically so that clients can correct for clock skew. */
-    record Clock(long timeMs) implements ServerFrame {
-        @Override
-        public void dispatch(Handler handler) {
-            handler.onClock(this);
-        }
-    }
+    record Clock(long timeMs) implements ServerFrame {}
 
     /** The server reads nothing from this link for a time, because of its user's rate limit. */
-    record Throttled(long pauseMs) implements ServerFrame {
-        @Override
-        public void dispatch(Handler handler) {
-            handler.onThrottled(this);
-        }
-    }
+    record Throttled(long pauseMs) implements ServerFrame {}
 
     /**
      * The response to {@link ClientFrame.Reauthenticate}.
      *
      * @param renewed false if the token cannot be checked now; the previous one stays in effect
      */
-    record Reauthenticated(boolean renewed) implements ServerFrame {
-        @Override
-        public void dispatch(Handler handler) {
-            handler.onReauthenticated(this);
-        }
-    }
+    record Reauthenticated(boolean renewed) implements ServerFrame {}
 
     /** What the connection puts into each later {@link ClientFrame.Hello}. A newer one follows before it expires. */
     record LoginProof(String proof) implements ServerFrame {
-        @Override
-        public void dispatch(Handler handler) {
-            handler.onLoginProof(this);
-        }
-
         /** Without the proof. */
         @Override
         public String toString() {
@@ -245,13 +132,7 @@ public sealed interface ServerFrame extends Frame {
     }
 
     /** The metadata have changed. */
-    record Image(MetadataImage image) implements ServerFrame {
-
-        @Override
-        public void dispatch(Handler handler) {
-            handler.onImage(this);
-        }
-    }
+    record Image(MetadataImage image) implements ServerFrame {}
 
     /**
      * The client instance is attached.
@@ -262,20 +143,10 @@ public sealed interface ServerFrame extends Frame {
      * @param client the partition's number for the instance. It changes when the instance was forgotten, so the client
      *     notices that even if the response that reported it was lost
      */
-    record Attached(int partition, long requestId, long epoch, boolean known, long client) implements ServerFrame {
-        @Override
-        public void dispatch(Handler handler) {
-            handler.onAttached(this);
-        }
-    }
+    record Attached(int partition, long requestId, long epoch, boolean known, long client) implements ServerFrame {}
 
     /** The request is done, and durable if it has to be. */
-    record Done(int partition, long requestId) implements ServerFrame {
-        @Override
-        public void dispatch(Handler handler) {
-            handler.onDone(this);
-        }
-    }
+    record Done(int partition, long requestId) implements ServerFrame {}
 
     /**
      * The request was rejected and changed nothing.
@@ -283,12 +154,7 @@ public sealed interface ServerFrame extends Frame {
      * <p>An {@link ClientFrame.Attach} may also fail after it succeeded, when the partition moves or stops. The outcome
      * of pending requests is then unknown; the client attaches to the current leader and repeats them.
      */
-    record Failed(int partition, long requestId, ErrorCode code, String text) implements ServerFrame {
-        @Override
-        public void dispatch(Handler handler) {
-            handler.onFailed(this);
-        }
-    }
+    record Failed(int partition, long requestId, ErrorCode code, String text) implements ServerFrame {}
 
     /**
      * The destination exists. Its ID is permanent on this partition.
@@ -297,15 +163,9 @@ public sealed interface ServerFrame extends Frame {
      */
     record DestinationOpened(int partition, long requestId, int destinationId, Map<String, String> settings)
             implements ServerFrame {
-
         /** For an unpartitioned destination. */
         public DestinationOpened(int partition, long requestId, int destinationId) {
             this(partition, requestId, destinationId, Map.of());
-        }
-
-        @Override
-        public void dispatch(Handler handler) {
-            handler.onDestinationOpened(this);
         }
     }
 
@@ -315,69 +175,38 @@ public sealed interface ServerFrame extends Frame {
      * @param producer its number on this partition, never reused
      * @param lastSequence its highest sequence that the partition has stored, 0 if none
      */
-    record ProducerOpened(int partition, long requestId, long producer, long lastSequence) implements ServerFrame {
-        @Override
-        public void dispatch(Handler handler) {
-            handler.onProducerOpened(this);
-        }
-    }
+    record ProducerOpened(int partition, long requestId, long producer, long lastSequence) implements ServerFrame {}
 
     /** The producer's sends from first to last, inclusive, have the requested durability. */
-    record SendConfirmed(int partition, long producer, long firstSequence, long lastSequence) implements ServerFrame {
-        @Override
-        public void dispatch(Handler handler) {
-            handler.onSendConfirmed(this);
-        }
-    }
+    record SendConfirmed(int partition, long producer, long firstSequence, long lastSequence) implements ServerFrame {}
 
     /** The send was rejected; the message was not stored. */
     record SendRejected(int partition, long producer, long sequence, ErrorCode code, String text)
-            implements ServerFrame {
-        @Override
-        public void dispatch(Handler handler) {
-            handler.onSendRejected(this);
-        }
-    }
+            implements ServerFrame {}
 
     /**
      * Precedes the confirmation of a NON_PERSISTENT send whose destination may soon reject sends. The client then waits for
      * the result of each, until one is confirmed without this frame.
      */
-    record NearLimit(int partition, long producer, long sequence) implements ServerFrame {
-        @Override
-        public void dispatch(Handler handler) {
-            handler.onNearLimit(this);
-        }
-    }
+    record NearLimit(int partition, long producer, long sequence) implements ServerFrame {}
 
     /**
      * Precedes deliveries and destination IDs if the log has grown since the last such frame. Only for a client that has asked for it
      * in {@link ClientFrame.Attach#seen}. Since protocol version 9.
      */
-    record LogReached(int partition, LogPoint point) implements ServerFrame {
-        @Override
-        public void dispatch(Handler handler) {
-            handler.onLogReached(this);
-        }
-    }
+    record LogReached(int partition, LogPoint point) implements ServerFrame {}
 
     /**
      * Topics are about to leave this partition. The client forgets its routes to all topics here, and responds with
      * {@link ClientFrame.RoutesForgotten}.
      */
-    record ForgetRoutes(int partition, long round) implements ServerFrame {
-        @Override
-        public void dispatch(Handler handler) {
-            handler.onForgetRoutes(this);
-        }
-    }
+    record ForgetRoutes(int partition, long round) implements ServerFrame {}
 
     /**
      * Idle destinations are about to be deleted. The client opens those again that it is using, forgets the IDs of the others, and
      * then responds with {@link ClientFrame.RoutesForgotten}.
      */
     record ForgetDestinations(int partition, long round, List<Integer> destinationIds) implements ServerFrame {
-
         /** The most IDs in one frame. */
         public static final int MAX_IDS = 1_024;
 
@@ -385,20 +214,10 @@ public sealed interface ServerFrame extends Frame {
         public ForgetDestinations {
             destinationIds = List.copyOf(destinationIds);
         }
-
-        @Override
-        public void dispatch(Handler handler) {
-            handler.onForgetDestinations(this);
-        }
     }
 
     /** Chunks up to and including this one were accepted. Only the completing send confirms the message. */
-    record ChunkConfirmed(int partition, long producer, long sequence, int chunk) implements ServerFrame {
-        @Override
-        public void dispatch(Handler handler) {
-            handler.onChunkConfirmed(this);
-        }
-    }
+    record ChunkConfirmed(int partition, long producer, long sequence, int chunk) implements ServerFrame {}
 
     /**
      * Delivers a message to a consumer.
@@ -552,11 +371,6 @@ public sealed interface ServerFrame extends Frame {
         public static int bufferBytesOf(ByteBuffer message) {
             return message.remaining() + 128;
         }
-
-        @Override
-        public void dispatch(Handler handler) {
-            handler.onDeliver(this);
-        }
     }
 
     /**
@@ -571,28 +385,13 @@ public sealed interface ServerFrame extends Frame {
         public Drained(int partition, long requestId, int consumerId) {
             this(partition, requestId, consumerId, 0);
         }
-
-        @Override
-        public void dispatch(Handler handler) {
-            handler.onDrained(this);
-        }
     }
 
     /** One chunk of a large message. */
-    record Chunk(int partition, long requestId, ByteBuffer bytes) implements ServerFrame {
-        @Override
-        public void dispatch(Handler handler) {
-            handler.onChunk(this);
-        }
-    }
+    record Chunk(int partition, long requestId, ByteBuffer bytes) implements ServerFrame {}
 
     /** The consumer was closed by the server: its destination was deleted, or an administrator closed it. */
-    record ConsumerClosed(int partition, int consumerId, ErrorCode code, String text) implements ServerFrame {
-        @Override
-        public void dispatch(Handler handler) {
-            handler.onConsumerClosed(this);
-        }
-    }
+    record ConsumerClosed(int partition, int consumerId, ErrorCode code, String text) implements ServerFrame {}
 
     /**
      * Recalls prefetched deliveries because other consumers are idle. The client responds with an unseen
@@ -600,44 +399,19 @@ public sealed interface ServerFrame extends Frame {
      * it grants new credit when its application receives again. Credit that arrives before
      * the response is lost too.
      */
-    record Recall(int partition, int consumerId) implements ServerFrame {
-        @Override
-        public void dispatch(Handler handler) {
-            handler.onRecall(this);
-        }
-    }
+    record Recall(int partition, int consumerId) implements ServerFrame {}
 
     /** A queue or topic was deleted: the client resolves its name again before the next use. */
-    record DestinationDeleted(int partition, int destinationId, DestinationName destination) implements ServerFrame {
-        @Override
-        public void dispatch(Handler handler) {
-            handler.onDestinationDeleted(this);
-        }
-    }
+    record DestinationDeleted(int partition, int destinationId, DestinationName destination) implements ServerFrame {}
 
     /** The result of an administrative command: rows of cells by column name, in column order. */
-    record Rows(int partition, long requestId, List<Map<String, String>> rows) implements ServerFrame {
-        @Override
-        public void dispatch(Handler handler) {
-            handler.onRows(this);
-        }
-    }
+    record Rows(int partition, long requestId, List<Map<String, String>> rows) implements ServerFrame {}
 
     /** A page of a long table. Further pages follow; the last one is a {@link Rows}. */
-    record MoreRows(int partition, long requestId, List<Map<String, String>> rows) implements ServerFrame {
-        @Override
-        public void dispatch(Handler handler) {
-            handler.onMoreRows(this);
-        }
-    }
+    record MoreRows(int partition, long requestId, List<Map<String, String>> rows) implements ServerFrame {}
 
     /** The durable outcome of an XA branch, which is never PREPARED. */
-    record BranchDecided(int partition, long requestId, BranchState state) implements ServerFrame {
-        @Override
-        public void dispatch(Handler handler) {
-            handler.onBranchDecided(this);
-        }
-    }
+    record BranchDecided(int partition, long requestId, BranchState state) implements ServerFrame {}
 
     /**
      * A page of prepared and heuristically completed branches.
@@ -647,11 +421,6 @@ public sealed interface ServerFrame extends Frame {
     record Branches(int partition, long requestId, long next, List<BranchEntry> branches) implements ServerFrame {
         public Branches {
             branches = List.copyOf(branches);
-        }
-
-        @Override
-        public void dispatch(Handler handler) {
-            handler.onBranches(this);
         }
     }
 
@@ -672,28 +441,13 @@ public sealed interface ServerFrame extends Frame {
         public Appended(int partition, long requestId, AppendStatus status, long baseOffset, long startOffset) {
             this(partition, requestId, status, baseOffset, startOffset, -1);
         }
-
-        @Override
-        public void dispatch(Handler handler) {
-            handler.onAppended(this);
-        }
     }
 
     /** The response to {@link ClientFrame.GroupCall}: an encoded {@code GroupResponse}. */
-    record GroupReply(int partition, long requestId, ByteBuffer response) implements ServerFrame {
-        @Override
-        public void dispatch(Handler handler) {
-            handler.onGroupReply(this);
-        }
-    }
+    record GroupReply(int partition, long requestId, ByteBuffer response) implements ServerFrame {}
 
     /** The response to {@link ClientFrame.TransactionCall}: an encoded {@code TransactionResponse}. */
-    record TransactionReply(int partition, long requestId, ByteBuffer response) implements ServerFrame {
-        @Override
-        public void dispatch(Handler handler) {
-            handler.onTransactionReply(this);
-        }
-    }
+    record TransactionReply(int partition, long requestId, ByteBuffer response) implements ServerFrame {}
 
     /**
      * The response to {@link ClientFrame.Read}.
@@ -749,11 +503,6 @@ public sealed interface ServerFrame extends Frame {
         public boolean isOutOfRange() {
             return count == 0 && (offset < startOffset || offset > endOffset);
         }
-
-        @Override
-        public void dispatch(Handler handler) {
-            handler.onFetched(this);
-        }
     }
 
     /**
@@ -763,18 +512,8 @@ public sealed interface ServerFrame extends Frame {
      * @param timestampMs of the message found; -1 if there is none, or the start or end offset was requested
      */
     record OffsetFound(int partition, long requestId, long startOffset, long endOffset, long offset, long timestampMs)
-            implements ServerFrame {
-        @Override
-        public void dispatch(Handler handler) {
-            handler.onOffsetFound(this);
-        }
-    }
+            implements ServerFrame {}
 
     /** The result of a {@link ClientFrame.MirrorCall}; each {@code MirrorRequest} describes its own. */
-    record MirrorReply(long requestId, ByteBuffer response) implements ServerFrame {
-        @Override
-        public void dispatch(Handler handler) {
-            handler.onMirrorReply(this);
-        }
-    }
+    record MirrorReply(long requestId, ByteBuffer response) implements ServerFrame {}
 }

@@ -195,8 +195,9 @@ class FrameGoldenTest {
 
     @Test
     void everyKindIsReadByItsOwnNumber() {
-        Set<Integer> numbers =
-                SampleFrames.all().stream().map(Frame::typeNumber).collect(Collectors.toSet());
+        Set<Integer> numbers = SampleFrames.all().stream()
+                .map(frame -> FrameType.of(frame).number())
+                .collect(Collectors.toSet());
 
         assertThat(numbers).hasSize(FrameType.values().length);
         for (FrameType type : FrameType.values()) {

@@ -119,7 +119,7 @@ class HostileFramePropertyTest {
             codec.encode(frame, out);
             boolean endsWithPayload = !out.payloads().isEmpty();
             out.writeByte(0);
-            int type = frame.typeNumber();
+            int type = FrameType.of(frame).number();
 
             if (type == FrameType.HELLO.number() || type == FrameType.REFUSED.number()) {
                 assertThat(codec.decode(out.toBuffer())).isEqualTo(frame);

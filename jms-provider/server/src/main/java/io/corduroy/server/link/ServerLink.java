@@ -48,7 +48,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A protocol violation, such as a command before Hello or for an unknown partition, closes the link with an error.
  */
-final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
+final class ServerLink implements LinkHandler<Frame> {
 
     private static final Logger LOG = LoggerFactory.getLogger(ServerLink.class);
 
@@ -162,8 +162,16 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
         if (isTraced()) {
             TRACE.onReceived(from, frame);
         }
-        if (frame instanceof ClientFrame spoken) {
-            spoken.dispatch(this);
+        if (frame instanceof ClientFrame.Command command) {
+            onCommand(command);
+        } else if (frame instanceof ClientFrame.Hello hello) {
+            onHello(hello);
+        } else if (frame instanceof ClientFrame.Reauthenticate renewal) {
+            onReauthenticate(renewal);
+        } else if (frame instanceof ClientFrame.MirrorCall call) {
+            onMirrorCall(call);
+        } else if (frame instanceof ClientFrame.Bye) {
+            onBye();
         } else if (!(frame instanceof Heartbeat)) {
             refuseNow(ErrorCode.PROTOCOL, name(frame) + " is a server frame; clients must not send it");
         }
@@ -230,8 +238,7 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
 
     // Client frames
 
-    @Override
-    public void onHello(ClientFrame.Hello hello) {
+    private void onHello(ClientFrame.Hello hello) {
         if (state != State.AWAITING_HELLO) {
             refuseNow(ErrorCode.PROTOCOL, "duplicate Hello frame");
             return;
@@ -297,22 +304,19 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
         pauses().remove(ReadingPauses.ADMISSION);
     }
 
-    @Override
-    public void onCommand(ClientFrame.Command command) {
+    private void onCommand(ClientFrame.Command command) {
         if (allows(command)) {
             Objects.requireNonNull(attachments).onCommand(command);
         }
     }
 
-    @Override
-    public void onReauthenticate(ClientFrame.Reauthenticate frame) {
+    private void onReauthenticate(ClientFrame.Reauthenticate frame) {
         if (allows(frame)) {
             lease.renew(frame.token());
         }
     }
 
-    @Override
-    public void onMirrorCall(ClientFrame.MirrorCall frame) {
+    private void onMirrorCall(ClientFrame.MirrorCall frame) {
         if (!allows(frame)) {
             return;
         }
@@ -378,8 +382,7 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
         }
     }
 
-    @Override
-    public void onBye(ClientFrame.Bye bye) {
+    private void onBye() {
         if (state != State.OPEN) {
             refuseNow(ErrorCode.PROTOCOL, "unexpected Bye frame");
             return;

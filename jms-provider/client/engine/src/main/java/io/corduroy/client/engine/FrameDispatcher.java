@@ -3,6 +3,7 @@ package io.corduroy.client.engine;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.frame.ClientFrame;
+import io.corduroy.protocol.frame.FrameType;
 import io.corduroy.protocol.frame.ServerFrame;
 import java.nio.ByteBuffer;
 import java.util.HashSet;
@@ -10,7 +11,7 @@ import java.util.List;
 import java.util.Set;
 
 /** Dispatches each server frame to the component that handles it. */
-final class FrameDispatcher implements ServerFrame.Handler {
+final class FrameDispatcher {
 
     private final ConnectionLifecycle life;
     private final PendingRequests requests;
@@ -43,7 +44,37 @@ final class FrameDispatcher implements ServerFrame.Handler {
 
     void read(ServerFrame frame, long now) {
         nowMs = now;
-        frame.dispatch(this);
+        switch (FrameType.of(frame)) {
+            case WELCOME -> life.onWelcome((ServerFrame.Welcome) frame);
+            case REFUSED -> life.onRefused((ServerFrame.Refused) frame, nowMs);
+            case IMAGE -> onImage((ServerFrame.Image) frame);
+            case FAILED -> onFailed((ServerFrame.Failed) frame);
+            case DESTINATION_OPENED -> onDestinationOpened((ServerFrame.DestinationOpened) frame);
+            case SEND_CONFIRMED -> onSendConfirmed((ServerFrame.SendConfirmed) frame);
+            case SEND_REJECTED -> onSendRejected((ServerFrame.SendRejected) frame);
+            case LOG_REACHED -> onLogReached((ServerFrame.LogReached) frame);
+            case NEAR_LIMIT -> onNearLimit((ServerFrame.NearLimit) frame);
+            case CHUNK_CONFIRMED -> onChunkConfirmed((ServerFrame.ChunkConfirmed) frame);
+            case DELIVER -> onDeliver((ServerFrame.Deliver) frame);
+            case DRAINED -> onDrained((ServerFrame.Drained) frame);
+            case CONSUMER_CLOSED -> onConsumerClosed((ServerFrame.ConsumerClosed) frame);
+            case DESTINATION_DELETED -> onDestinationDeleted((ServerFrame.DestinationDeleted) frame);
+            case FORGET_ROUTES -> onForgetRoutes((ServerFrame.ForgetRoutes) frame);
+            case FORGET_DESTINATIONS -> onForgetDestinations((ServerFrame.ForgetDestinations) frame);
+            case RECALL -> onRecall((ServerFrame.Recall) frame);
+            case MORE_ROWS -> requests.onMoreRows((ServerFrame.MoreRows) frame);
+            case ATTACHED,
+                    DONE,
+                    PRODUCER_OPENED,
+                    FETCHED,
+                    OFFSET_FOUND,
+                    CHUNK,
+                    BRANCH_DECIDED,
+                    BRANCHES,
+                    ROWS,
+                    GROUP_REPLY -> requests.onResponse(frame.requestId(), frame);
+            default -> {} // the link handles it, or it responds to a request that the engine never sends
+        }
     }
 
     /** The bytes of a frame are valid during the call only. */
@@ -53,40 +84,17 @@ final class FrameDispatcher implements ServerFrame.Handler {
         return ByteBuffer.wrap(copied);
     }
 
-    @Override
-    public void onWelcome(ServerFrame.Welcome frame) {
-        life.onWelcome(frame);
-    }
-
-    @Override
-    public void onRefused(ServerFrame.Refused frame) {
-        life.onRefused(frame, nowMs);
-    }
-
-    @Override
-    public void onImage(ServerFrame.Image frame) {
+    private void onImage(ServerFrame.Image frame) {
         registry.onImage(frame.image());
     }
 
-    @Override
-    public void onAttached(ServerFrame.Attached frame) {
-        requests.onResponse(frame.requestId(), frame);
-    }
-
-    @Override
-    public void onDone(ServerFrame.Done frame) {
-        requests.onResponse(frame.requestId(), frame);
-    }
-
-    @Override
-    public void onFailed(ServerFrame.Failed frame) {
+    private void onFailed(ServerFrame.Failed frame) {
         if (!requests.onRefusal(frame)) {
             requests.uplink.onRetriableRejection(frame.partition(), frame.text(), nowMs);
         }
     }
 
-    @Override
-    public void onDestinationOpened(ServerFrame.DestinationOpened frame) {
+    private void onDestinationOpened(ServerFrame.DestinationOpened frame) {
         if (frame.requestId() != 0) {
             requests.onResponse(frame.requestId(), frame);
             return;
@@ -96,21 +104,14 @@ final class FrameDispatcher implements ServerFrame.Handler {
                 .forEach(home -> home.onSettings(frame.settings()));
     }
 
-    @Override
-    public void onProducerOpened(ServerFrame.ProducerOpened frame) {
-        requests.onResponse(frame.requestId(), frame);
-    }
-
-    @Override
-    public void onSendConfirmed(ServerFrame.SendConfirmed frame) {
+    private void onSendConfirmed(ServerFrame.SendConfirmed frame) {
         registry.producer(frame.partition(), frame.producer()).ifPresent(producer -> {
             producer.onConfirmed(frame);
             blocked.pump(producer);
         });
     }
 
-    @Override
-    public void onSendRejected(ServerFrame.SendRejected frame) {
+    private void onSendRejected(ServerFrame.SendRejected frame) {
         if (frame.code().passes()) {
             requests.uplink.onRetriableRejection(frame.partition(), frame.text(), nowMs);
             return;
@@ -126,27 +127,23 @@ final class FrameDispatcher implements ServerFrame.Handler {
         });
     }
 
-    @Override
-    public void onLogReached(ServerFrame.LogReached frame) {
+    private void onLogReached(ServerFrame.LogReached frame) {
         registry.onLogReached(frame.partition(), frame.point());
     }
 
-    @Override
-    public void onNearLimit(ServerFrame.NearLimit frame) {
+    private void onNearLimit(ServerFrame.NearLimit frame) {
         registry.producer(frame.partition(), frame.producer())
                 .ifPresent(producer -> producer.onNearLimit(frame.sequence()));
     }
 
-    @Override
-    public void onChunkConfirmed(ServerFrame.ChunkConfirmed frame) {
+    private void onChunkConfirmed(ServerFrame.ChunkConfirmed frame) {
         registry.producer(frame.partition(), frame.producer()).ifPresent(producer -> {
             producer.onConfirmed(frame);
             blocked.pump(producer);
         });
     }
 
-    @Override
-    public void onDeliver(ServerFrame.Deliver frame) {
+    private void onDeliver(ServerFrame.Deliver frame) {
         ConsumerState consumer = registry.findConsumer(frame.consumerId(), frame.partition());
         if (consumer == null) {
             return; // the consumer or its session is closed: the broker releases the message
@@ -188,8 +185,7 @@ final class FrameDispatcher implements ServerFrame.Handler {
         }
     }
 
-    @Override
-    public void onDrained(ServerFrame.Drained frame) {
+    private void onDrained(ServerFrame.Drained frame) {
         if (frame.neededBytes() > 0) {
             registry.consumer(frame.consumerId(), frame.partition())
                     .ifPresent(queuePartition -> credits.bytes.onNeeded(queuePartition, frame.neededBytes()));
@@ -217,29 +213,12 @@ final class FrameDispatcher implements ServerFrame.Handler {
                         && queuePartitions.stream().allMatch(ConsumerState::isBrowsed));
     }
 
-    @Override
-    public void onFetched(ServerFrame.Fetched frame) {
-        requests.onResponse(frame.requestId(), frame);
-    }
-
-    @Override
-    public void onOffsetFound(ServerFrame.OffsetFound frame) {
-        requests.onResponse(frame.requestId(), frame);
-    }
-
-    @Override
-    public void onChunk(ServerFrame.Chunk frame) {
-        requests.onResponse(frame.requestId(), frame);
-    }
-
-    @Override
-    public void onConsumerClosed(ServerFrame.ConsumerClosed frame) {
+    private void onConsumerClosed(ServerFrame.ConsumerClosed frame) {
         registry.consumer(frame.consumerId(), frame.partition())
                 .ifPresent(consumer -> ends.onLost(consumer, Failure.refused(frame.code(), frame.text())));
     }
 
-    @Override
-    public void onDestinationDeleted(ServerFrame.DestinationDeleted frame) {
+    private void onDestinationDeleted(ServerFrame.DestinationDeleted frame) {
         DestinationState known = registry.findHome(frame.destination());
         if (known == null || (known.partition == frame.partition() && known.id == frame.destinationId())) {
             registry.invalidate(frame.destination());
@@ -247,8 +226,7 @@ final class FrameDispatcher implements ServerFrame.Handler {
         }
     }
 
-    @Override
-    public void onForgetRoutes(ServerFrame.ForgetRoutes frame) {
+    private void onForgetRoutes(ServerFrame.ForgetRoutes frame) {
         registry.destinationsOn(frame.partition()).stream()
                 .filter(each -> each.name.kind() == DestinationName.Kind.TOPIC && !each.isPartitioned())
                 .forEach(each -> each.mayHaveMoved = true);
@@ -257,8 +235,7 @@ final class FrameDispatcher implements ServerFrame.Handler {
         }
     }
 
-    @Override
-    public void onForgetDestinations(ServerFrame.ForgetDestinations frame) {
+    private void onForgetDestinations(ServerFrame.ForgetDestinations frame) {
         int partition = frame.partition();
         Set<Integer> ids = new HashSet<>(frame.destinationIds());
         for (DestinationState used : registry.destinationsInUseOn(partition)) {
@@ -281,33 +258,7 @@ final class FrameDispatcher implements ServerFrame.Handler {
         requests.uplink.send(new ClientFrame.RoutesForgotten(partition, frame.round()));
     }
 
-    @Override
-    public void onRecall(ServerFrame.Recall frame) {
+    private void onRecall(ServerFrame.Recall frame) {
         registry.consumer(frame.consumerId(), frame.partition()).ifPresent(releases::onRecall);
-    }
-
-    @Override
-    public void onBranchDecided(ServerFrame.BranchDecided frame) {
-        requests.onResponse(frame.requestId(), frame);
-    }
-
-    @Override
-    public void onBranches(ServerFrame.Branches frame) {
-        requests.onResponse(frame.requestId(), frame);
-    }
-
-    @Override
-    public void onRows(ServerFrame.Rows frame) {
-        requests.onResponse(frame.requestId(), frame);
-    }
-
-    @Override
-    public void onMoreRows(ServerFrame.MoreRows frame) {
-        requests.onMoreRows(frame);
-    }
-
-    @Override
-    public void onGroupReply(ServerFrame.GroupReply frame) {
-        requests.onResponse(frame.requestId(), frame);
     }
 }

@@ -7,6 +7,7 @@ import io.corduroy.protocol.MetadataImage;
 import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.frame.ClientFrame;
+import io.corduroy.protocol.frame.FrameType;
 import io.corduroy.protocol.frame.ServerFrame;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -29,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * A broker of one partition and one lane per destination in memory, the network to it, and the application behind the engine. Frames wait
  * in two queues until {@link #run}; the link can be cut at any of them, and what was in flight is lost with it.
  */
-public final class BrokerTwin extends RecordingOutbox implements ClientFrame.Handler, ClientFrame.CommandHandler {
+public final class BrokerTwin extends RecordingOutbox {
 
     static final long LOG_ID = 77;
 
@@ -162,7 +163,7 @@ public final class BrokerTwin extends RecordingOutbox implements ClientFrame.Han
                     cut();
                 } else if (!ignores.test(frame)) {
                     received.add(frame);
-                    frame.dispatch(this);
+                    execute(frame);
                     dispatch();
                     if (cutAfter.test(frame)) {
                         cut();
@@ -285,7 +286,7 @@ public final class BrokerTwin extends RecordingOutbox implements ClientFrame.Han
     /** Handles a frame from another client; the responses go to the link set by {@link #responseTo}. */
     public void handle(ClientFrame frame) {
         received.add(frame);
-        frame.dispatch(this);
+        execute(frame);
         dispatch();
     }
 
@@ -300,8 +301,44 @@ public final class BrokerTwin extends RecordingOutbox implements ClientFrame.Han
 
     // What the broker does with frames
 
-    @Override
-    public void onHello(ClientFrame.Hello frame) {
+    private void execute(ClientFrame frame) {
+        switch (FrameType.of(frame)) {
+            case HELLO -> onHello();
+            case BYE -> onBye();
+            case ATTACH -> onAttach((ClientFrame.Attach) frame);
+            case RESUMED -> onResumed((ClientFrame.Resumed) frame);
+            case OPEN_DESTINATION -> onOpenDestination((ClientFrame.OpenDestination) frame);
+            case OPEN_PRODUCER -> onOpenProducer((ClientFrame.OpenProducer) frame);
+            case SEND -> onSend((ClientFrame.Send) frame);
+            case AWAIT_ROOM -> onAwaitRoom((ClientFrame.AwaitRoom) frame);
+            case SEND_CHUNK -> onSendChunk((ClientFrame.SendChunk) frame);
+            case OPEN_CONSUMER -> onOpenConsumer((ClientFrame.OpenConsumer) frame);
+            case CREDIT -> onCredit((ClientFrame.Credit) frame);
+            case SUSPEND -> onSuspend((ClientFrame.Suspend) frame);
+            case DRAIN -> onDrain((ClientFrame.Drain) frame);
+            case CLOSE_CONSUMER -> onCloseConsumer((ClientFrame.CloseConsumer) frame);
+            case CLOSE_SESSION -> onCloseSession((ClientFrame.CloseSession) frame);
+            case ACKNOWLEDGE -> onAcknowledge((ClientFrame.Acknowledge) frame);
+            case RELEASE -> onRelease((ClientFrame.Release) frame);
+            case FETCH_CHUNK -> onFetchChunk((ClientFrame.FetchChunk) frame);
+            case COMMIT -> onCommit((ClientFrame.Commit) frame);
+            case ROLLBACK -> onRollback((ClientFrame.Rollback) frame);
+            case PREPARE -> onPrepare((ClientFrame.Prepare) frame);
+            case PREPARE_BRANCH -> onPrepareBranch((ClientFrame.PrepareBranch) frame);
+            case DECIDE_BRANCH -> onDecideBranch((ClientFrame.DecideBranch) frame);
+            case RECOVER_BRANCHES -> onRecoverBranches((ClientFrame.RecoverBranches) frame);
+            case FORGET_BRANCH -> onForgetBranch((ClientFrame.ForgetBranch) frame);
+            case UNSUBSCRIBE -> onUnsubscribe((ClientFrame.Unsubscribe) frame);
+            case GROUP_CALL -> onGroupCall((ClientFrame.GroupCall) frame);
+            case ADMIN -> onAdmin((ClientFrame.Admin) frame);
+            case SEND_RUN -> ((ClientFrame.SendRun) frame).sends().forEach(this::onSend);
+            case REAUTHENTICATE, MIRROR_CALL, READ, FIND_OFFSET ->
+                throw new UnsupportedOperationException(frame.toString());
+            default -> {}
+        }
+    }
+
+    private void onHello() {
         if (refusal.isPresent()) {
             response(refusal.get());
             refusal = --refusalsLeft > 0 ? refusal : Optional.empty();
@@ -316,24 +353,16 @@ public final class BrokerTwin extends RecordingOutbox implements ClientFrame.Han
                 ProtocolVersion.NEWEST, 1, image, 4 << 20, 1 << 30, CHUNK_BYTES, CHUNK_BYTES, 10_000));
     }
 
-    @Override
-    public void onBye(ClientFrame.Bye frame) {
+    private void onBye() {
         open = false;
     }
 
-    @Override
-    public void onCommand(ClientFrame.Command frame) {
-        frame.dispatch((ClientFrame.CommandHandler) this);
-    }
-
-    @Override
-    public void onAttach(ClientFrame.Attach command) {
+    private void onAttach(ClientFrame.Attach command) {
         boolean knownBefore = !known.add(command.partition());
         response(new ServerFrame.Attached(command.partition(), command.requestId(), epoch, knownBefore, 1));
     }
 
-    @Override
-    public void onResumed(ClientFrame.Resumed command) {
+    private void onResumed(ClientFrame.Resumed command) {
         for (Stored message : messages.values()) {
             if (message.takenBy != 0 && !claimed.contains(message) && !inTransaction(message)) {
                 message.takenBy = 0;
@@ -346,8 +375,7 @@ public final class BrokerTwin extends RecordingOutbox implements ClientFrame.Han
         return transactions.values().stream().anyMatch(tx -> tx.acknowledged.contains(message));
     }
 
-    @Override
-    public void onOpenDestination(ClientFrame.OpenDestination command) {
+    private void onOpenDestination(ClientFrame.OpenDestination command) {
         if (command.destination().name().equals("missing")) {
             response(new ServerFrame.Failed(
                     command.partition(), command.requestId(), ErrorCode.DESTINATION_UNKNOWN, "no such queue"));
@@ -357,16 +385,14 @@ public final class BrokerTwin extends RecordingOutbox implements ClientFrame.Han
         response(new ServerFrame.DestinationOpened(command.partition(), command.requestId(), id));
     }
 
-    @Override
-    public void onOpenProducer(ClientFrame.OpenProducer command) {
+    private void onOpenProducer(ClientFrame.OpenProducer command) {
         long number =
                 producers.computeIfAbsent(100 * command.partition() + command.sessionId(), session -> nextProducer++);
         response(new ServerFrame.ProducerOpened(
                 command.partition(), command.requestId(), number, lastSequences.getOrDefault(number, 0L)));
     }
 
-    @Override
-    public void onSend(ClientFrame.Send command) {
+    private void onSend(ClientFrame.Send command) {
         if (rejects.test(command)) {
             response(new ServerFrame.SendRejected(
                     command.partition(), command.producer(), command.sequence(), rejectionCode, rejectionText));
@@ -404,21 +430,18 @@ public final class BrokerTwin extends RecordingOutbox implements ClientFrame.Han
         return transactions.computeIfAbsent(number, any -> new Transaction());
     }
 
-    @Override
-    public void onAwaitRoom(ClientFrame.AwaitRoom command) {
+    private void onAwaitRoom(ClientFrame.AwaitRoom command) {
         done(command, command.requestId());
     }
 
-    @Override
-    public void onSendChunk(ClientFrame.SendChunk command) {
+    private void onSendChunk(ClientFrame.SendChunk command) {
         chunks.computeIfAbsent(command.sequence(), sequence -> new TreeMap<>())
                 .put(command.chunk(), copy(command.bytes()));
         response(new ServerFrame.ChunkConfirmed(
                 command.partition(), command.producer(), command.sequence(), command.chunk()));
     }
 
-    @Override
-    public void onOpenConsumer(ClientFrame.OpenConsumer command) {
+    private void onOpenConsumer(ClientFrame.OpenConsumer command) {
         if (command.selector().equals("broken")) {
             response(new ServerFrame.Failed(
                     command.partition(), command.requestId(), ErrorCode.INVALID_SELECTOR, "column 1"));
@@ -445,8 +468,7 @@ public final class BrokerTwin extends RecordingOutbox implements ClientFrame.Han
         return found;
     }
 
-    @Override
-    public void onCredit(ClientFrame.Credit command) {
+    private void onCredit(ClientFrame.Credit command) {
         Open consumer = consumers.get(command.consumerId());
         if (consumer == null) {
             throw new AssertionError("credit for a consumer that is not open: " + command);
@@ -454,20 +476,17 @@ public final class BrokerTwin extends RecordingOutbox implements ClientFrame.Han
         consumer.credit += command.add();
     }
 
-    @Override
-    public void onSuspend(ClientFrame.Suspend command) {
+    private void onSuspend(ClientFrame.Suspend command) {
         Objects.requireNonNull(consumers.get(command.consumerId())).credit = 0;
         response(new ServerFrame.Recall(command.partition(), command.consumerId()));
     }
 
-    @Override
-    public void onDrain(ClientFrame.Drain command) {
+    private void onDrain(ClientFrame.Drain command) {
         dispatch();
         response(new ServerFrame.Drained(command.partition(), command.requestId(), command.consumerId()));
     }
 
-    @Override
-    public void onCloseConsumer(ClientFrame.CloseConsumer command) {
+    private void onCloseConsumer(ClientFrame.CloseConsumer command) {
         consumers.remove(command.consumerId());
         List<Stored> kept = named(command.kept());
         for (Stored message : messages.values()) {
@@ -482,14 +501,12 @@ public final class BrokerTwin extends RecordingOutbox implements ClientFrame.Han
         }
     }
 
-    @Override
-    public void onCloseSession(ClientFrame.CloseSession command) {
+    private void onCloseSession(ClientFrame.CloseSession command) {
         messages.values().forEach(message -> message.takenBy = 0);
         done(command, command.requestId());
     }
 
-    @Override
-    public void onAcknowledge(ClientFrame.Acknowledge command) {
+    private void onAcknowledge(ClientFrame.Acknowledge command) {
         if (refusesAcknowledgments) {
             response(new ServerFrame.Failed(
                     command.partition(), command.requestId(), ErrorCode.DELIVERY_UNKNOWN, "others have them"));
@@ -505,8 +522,7 @@ public final class BrokerTwin extends RecordingOutbox implements ClientFrame.Han
         done(command, command.requestId());
     }
 
-    @Override
-    public void onRelease(ClientFrame.Release command) {
+    private void onRelease(ClientFrame.Release command) {
         for (Stored message : named(command.ranges())) {
             if (message.takenBy == command.consumerId()) {
                 message.takenBy = 0;
@@ -516,8 +532,7 @@ public final class BrokerTwin extends RecordingOutbox implements ClientFrame.Han
         done(command, command.requestId());
     }
 
-    @Override
-    public void onFetchChunk(ClientFrame.FetchChunk command) {
+    private void onFetchChunk(ClientFrame.FetchChunk command) {
         if (takesBackDuringFetch) {
             takesBackDuringFetch = false;
             Objects.requireNonNull(messages.get(command.sequence())).takenBy = 0;
@@ -531,8 +546,7 @@ public final class BrokerTwin extends RecordingOutbox implements ClientFrame.Han
                 Objects.requireNonNull(messages.get(command.sequence())).chunks.get(command.chunk())));
     }
 
-    @Override
-    public void onCommit(ClientFrame.Commit command) {
+    private void onCommit(ClientFrame.Commit command) {
         Transaction tx = transactions.remove(command.transaction());
         if (committed.contains(command.transaction())) {
             done(command, command.requestId());
@@ -552,19 +566,16 @@ public final class BrokerTwin extends RecordingOutbox implements ClientFrame.Han
         }
     }
 
-    @Override
-    public void onRollback(ClientFrame.Rollback command) {
+    private void onRollback(ClientFrame.Rollback command) {
         transactions.remove(command.transaction());
         done(command, command.requestId());
     }
 
-    @Override
-    public void onPrepare(ClientFrame.Prepare command) {
+    private void onPrepare(ClientFrame.Prepare command) {
         done(command, command.requestId());
     }
 
-    @Override
-    public void onPrepareBranch(ClientFrame.PrepareBranch command) {
+    private void onPrepareBranch(ClientFrame.PrepareBranch command) {
         if (hasDecidedBranches) {
             response(new ServerFrame.Failed(
                     command.partition(), command.requestId(), ErrorCode.TRANSACTION_ROLLED_BACK, "decided before"));
@@ -573,36 +584,30 @@ public final class BrokerTwin extends RecordingOutbox implements ClientFrame.Han
         done(command, command.requestId());
     }
 
-    @Override
-    public void onDecideBranch(ClientFrame.DecideBranch command) {
+    private void onDecideBranch(ClientFrame.DecideBranch command) {
         BranchState state = BranchState.decided(command.commit(), false);
         response(new ServerFrame.BranchDecided(command.partition(), command.requestId(), state));
     }
 
-    @Override
-    public void onRecoverBranches(ClientFrame.RecoverBranches command) {
+    private void onRecoverBranches(ClientFrame.RecoverBranches command) {
         response(new ServerFrame.Branches(command.partition(), command.requestId(), 0, List.of()));
     }
 
-    @Override
-    public void onForgetBranch(ClientFrame.ForgetBranch command) {
+    private void onForgetBranch(ClientFrame.ForgetBranch command) {
         response(new ServerFrame.BranchDecided(command.partition(), command.requestId(), BranchState.UNKNOWN));
     }
 
-    @Override
-    public void onUnsubscribe(ClientFrame.Unsubscribe command) {
+    private void onUnsubscribe(ClientFrame.Unsubscribe command) {
         response(new ServerFrame.Failed(
                 command.partition(), command.requestId(), ErrorCode.SUBSCRIPTION_UNKNOWN, "no such subscription"));
     }
 
     /** A response of the wrong type. */
-    @Override
-    public void onGroupCall(ClientFrame.GroupCall command) {
+    private void onGroupCall(ClientFrame.GroupCall command) {
         done(command, command.requestId());
     }
 
-    @Override
-    public void onAdmin(ClientFrame.Admin command) {
+    private void onAdmin(ClientFrame.Admin command) {
         response(new ServerFrame.Rows(command.partition(), command.requestId(), adminRows.apply(command)));
     }
 }
