@@ -8,6 +8,7 @@ import io.corduroy.protocol.frame.ClientFrame.OpenConsumer.Mode;
 import io.corduroy.protocol.frame.ServerFrame;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Map;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.OperationsPerInvocation;
 import org.openjdk.jmh.annotations.Setup;
@@ -59,10 +60,10 @@ public class DispatchBenchmark extends Microbenchmark {
     @Setup
     public void open() {
         partition = new InlinePartition(this::onFrame);
-        ask(new ClientFrame.Attach(PARTITION, ++requests, 0));
+        ask(new ClientFrame.Attach(PARTITION, ++requests, 0, false));
         DestinationName queue = new DestinationName(DestinationName.Kind.QUEUE, "orders");
         ask(new ClientFrame.OpenDestination(PARTITION, ++requests, queue, true));
-        ask(new ClientFrame.OpenProducer(PARTITION, ++requests, SESSION));
+        ask(new ClientFrame.OpenProducer(PARTITION, ++requests, SESSION, 0));
         ask(new ClientFrame.OpenConsumer(
                 PARTITION,
                 ++requests,
@@ -73,7 +74,8 @@ public class DispatchBenchmark extends Microbenchmark {
                 "",
                 2 * MANY,
                 Mode.SHARED,
-                List.of()));
+                List.of(),
+                Map.of()));
         sequence = 0;
     }
 
@@ -89,7 +91,8 @@ public class DispatchBenchmark extends Microbenchmark {
                     confirmed + " confirmed, " + delivered + " delivered, expected " + count + " of each");
         }
         LaneRange range = new LaneRange(lane, lastDelivered - count + 1, lastDelivered);
-        partition.submit(new ClientFrame.Acknowledge(PARTITION, ++requests, SESSION, CONSUMER, 0, List.of(range)));
+        partition.submit(
+                new ClientFrame.Acknowledge(PARTITION, ++requests, SESSION, CONSUMER, 0, List.of(range), false));
         partition.submit(new ClientFrame.Credit(PARTITION, CONSUMER, count));
         partition.settle();
         partition.tick();

@@ -24,9 +24,25 @@ public class FrameBenchmark extends Microbenchmark {
     private final ByteBuffer message = Samples.encoded();
     private final Frame send = Samples.send(12, 34_567, 8, message);
     private final Frame deliver = new ServerFrame.Deliver(
-            1, 2, 4, 34_567, 1, 12, 34_567, Samples.NOW_MS, 0, Samples.NOW_MS, 0, 0, Origin.HERE, message);
+            1,
+            2,
+            4,
+            34_567,
+            1,
+            12,
+            34_567,
+            Samples.NOW_MS,
+            0,
+            Samples.NOW_MS,
+            0,
+            0,
+            Origin.HERE,
+            message,
+            ServerFrame.Deliver.SAME_LANE,
+            false,
+            false);
     private final Frame acknowledge =
-            new ClientFrame.Acknowledge(1, 34_567, 1, 2, 0, List.of(new LaneRange(4, 34_567, 34_567)));
+            new ClientFrame.Acknowledge(1, 34_567, 1, 2, 0, List.of(new LaneRange(4, 34_567, 34_567)), false);
 
     private final ByteBuffer sendBytes = ArrayOutput.whole(client, send, message);
     private final ByteBuffer deliverBytes = ArrayOutput.whole(server, deliver, message);

@@ -51,6 +51,21 @@ final class Samples {
 
     static ClientFrame.Send send(long producer, long sequence, int destination, ByteBuffer message) {
         return new ClientFrame.Send(
-                1, producer, sequence, destination, 0, true, false, 4, NOW_MS, 0, 0, "", 0, message);
+                1,
+                producer,
+                sequence,
+                destination,
+                0,
+                true,
+                false,
+                4,
+                NOW_MS,
+                0,
+                0,
+                "",
+                0,
+                Origin.HERE,
+                message,
+                false);
     }
 }

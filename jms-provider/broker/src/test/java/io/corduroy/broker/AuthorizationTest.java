@@ -129,7 +129,8 @@ class AuthorizationTest {
         assertThat(partition.engine.admits(ada.id, "ada")).isTrue();
         assertThat(partition.engine.admits(ada.id, "eve")).isFalse();
         assertThat(partition.engine.admits(ada.id, "")).isFalse();
-        ada.tell(new ClientFrame.Attach(1, 1, ada.attachedAs())); // already on its way from the refused connection
+        ada.tell(new ClientFrame.Attach(
+                1, 1, ada.attachedAs(), false)); // already on its way from the refused connection
         ada.tell(new ClientFrame.OpenDestination(1, 2, ORDERS, true));
         partition.settle();
         assertThat(partition.engine.state().destination(ORDERS)).isNull();
@@ -160,7 +161,7 @@ class AuthorizationTest {
         int queue = eve.open(ORDERS);
         eve.send(eve.producer(1), queue, "one", "two", "three");
         eve.consume(1, queue, 2);
-        eve.done(new ClientFrame.OpenConsumer(
+        eve.done(TestFrames.openConsumer(
                 1, 99, 2, 1, queue, SubscriptionSpec.OF_QUEUE, "", 0, ClientFrame.OpenConsumer.Mode.BROWSE, List.of()));
         change("acl.grant", "user:ada", "consume", "orders");
         assertThat(eve.all(ServerFrame.ConsumerClosed.class)).isEmpty();
@@ -187,8 +188,8 @@ class AuthorizationTest {
 
         assertDenied(eve, eve.consumer(1, 1, topic, DURABLE, "", 1, List.of()));
         assertDenied(eve, eve.consumer(1, 1, other, DURABLE, "", 1, List.of()));
-        assertDenied(eve, new ClientFrame.Unsubscribe(1, 99, DURABLE, true));
-        user("ada").done(new ClientFrame.Unsubscribe(1, 99, DURABLE, true));
+        assertDenied(eve, new ClientFrame.Unsubscribe(1, 99, DURABLE, true, ""));
+        user("ada").done(new ClientFrame.Unsubscribe(1, 99, DURABLE, true, ""));
     }
 
     @Test
@@ -256,7 +257,7 @@ class AuthorizationTest {
         change("acl.grant", "user:eve", "send", "*");
         change("acl.grant", "user:ada", "create", "orders");
         ClientFrame.Command open = new ClientFrame.OpenDestination(
-                1, 99, ORDERS, true, Map.of("partitions", "2", "expiry-queue", "other"));
+                1, 99, ORDERS, true, Map.of("partitions", "2", "expiry-queue", "other"), false);
 
         assertDenied(user("eve"), open);
         assertDenied(user("ada"), open);

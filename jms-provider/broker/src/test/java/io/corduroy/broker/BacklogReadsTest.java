@@ -104,7 +104,7 @@ class BacklogReadsTest {
         int readsBefore = partition.reads;
         deliveredBytes = 0;
         for (Backlog each : drained) {
-            client.tell(new ClientFrame.OpenConsumer(
+            client.tell(TestFrames.openConsumer(
                     1,
                     client.nextRequest(),
                     each.consumer,

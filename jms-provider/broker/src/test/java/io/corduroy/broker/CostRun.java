@@ -272,8 +272,7 @@ final class CostRun {
         }
         receiver.received.clear();
         byConsumer.forEach((id, held) -> {
-            receiver.tell(
-                    new ClientFrame.Acknowledge(1, receiver.nextRequest(), id + 1, id, 0, TestClient.rangesOf(held)));
+            receiver.tell(TestFrames.acknowledge(1, receiver.nextRequest(), id + 1, id, 0, TestClient.rangesOf(held)));
             if (grantsCredit) {
                 receiver.tell(new ClientFrame.Credit(1, id, held.size()));
             }

@@ -55,7 +55,7 @@ class CostlySelectorTest {
     void aBrowserYields() {
         int queue = fill(TestClient.ORDERS);
 
-        client.tell(new ClientFrame.OpenConsumer(
+        client.tell(TestFrames.openConsumer(
                 1,
                 client.nextRequest(),
                 1,
@@ -112,8 +112,7 @@ class CostlySelectorTest {
         int turns = 0;
 
         for (long offset = 0; offset < MESSAGES; ) {
-            client.tell(
-                    new ClientFrame.Read(1, client.nextRequest(), stream, 0, offset, 1 << 20, 0, COSTLY, false, false));
+            client.tell(TestFrames.read(1, client.nextRequest(), stream, 0, offset, 1 << 20, 0, COSTLY, false, false));
             turns += turns();
             ServerFrame.Fetched fetched = client.take(ServerFrame.Fetched.class);
             for (StreamCursor cursor = new StreamCursor(fetched.messages(), offset); cursor.next(); ) {

@@ -31,7 +31,7 @@ class CrossedRecallTest {
         List<ServerFrame.Deliver> prefetched = prefetchAndRecall();
 
         client.done(new ClientFrame.Release(
-                1, client.nextRequest(), 1, 1, false, TestClient.rangesOf(prefetched.subList(0, 1)), true));
+                1, client.nextRequest(), 1, 1, false, TestClient.rangesOf(prefetched.subList(0, 1)), true, false));
         client.credit(1, 3);
         client.release(1, false, prefetched.subList(1, 2));
         client.credit(1, 3);

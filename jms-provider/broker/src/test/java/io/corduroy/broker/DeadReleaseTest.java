@@ -41,7 +41,7 @@ class DeadReleaseTest {
                         "redelivery-blocking",
                         "true")));
         for (String text : List.of("bad", "held", "later")) {
-            client.tell(new ClientFrame.Send(
+            client.tell(TestFrames.send(
                     1,
                     producer,
                     client.nextSequence(producer),
@@ -75,7 +75,7 @@ class DeadReleaseTest {
     void nonPersistentMessagesCanBeLeftOut() {
         client.done(client.admin("queue.alter", Map.of("name", "orders", "dead-letter-non-persistent", "false")));
         for (boolean persistent : List.of(false, true)) {
-            client.tell(new ClientFrame.Send(
+            client.tell(TestFrames.send(
                     1,
                     producer,
                     client.nextSequence(producer),

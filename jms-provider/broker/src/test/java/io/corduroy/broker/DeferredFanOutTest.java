@@ -183,7 +183,19 @@ class DeferredFanOutTest {
             }
             packed.flip();
             return new ClientFrame.Append(
-                    1, client.nextRequest(), topic, -1, 0, 0, packed, false, false, 0, Optional.of(packed.duplicate()));
+                    1,
+                    client.nextRequest(),
+                    topic,
+                    -1,
+                    0,
+                    0,
+                    packed,
+                    false,
+                    false,
+                    0,
+                    Optional.of(packed.duplicate()),
+                    Optional.empty(),
+                    Integer.MAX_VALUE);
         }
     }
 

@@ -159,7 +159,7 @@ class DiskFullTest {
         TestClient other = TestClient.attached(partition);
 
         assertThat(List.of(
-                        other.failed(new ClientFrame.OpenProducer(1, other.nextRequest(), 1)),
+                        other.failed(new ClientFrame.OpenProducer(1, other.nextRequest(), 1, 0)),
                         other.failed(new ClientFrame.OpenDestination(1, other.nextRequest(), TestClient.NEWS, true)),
                         other.failed(other.admin("queue.create", Map.of("name", "another")))))
                 .allSatisfy(failed -> assertThat(failed.text()).contains("disk", "full"));

@@ -150,7 +150,7 @@ class DiskFullWayOutTest {
                     client.done(client.admin(
                             "queue.alter",
                             Map.of("name", "parked", "max-messages", "" + random.nextInt(1_000, 2_000))));
-                default -> client.tell(new ClientFrame.OpenProducer(1, client.nextRequest(), 1));
+                default -> client.tell(new ClientFrame.OpenProducer(1, client.nextRequest(), 1, 0));
             }
             if (random.nextInt(100) == 0) {
                 partition.crash();
@@ -168,7 +168,8 @@ class DiskFullWayOutTest {
                     assertThat(drain(client, TestClient.ORDERS)).isEqualTo(backlog);
                 case PURGE -> client.rows("message.purge", Map.of("name", "orders"));
                 case DELETE -> client.done(client.admin("queue.delete", Map.of("name", "orders", "force", "true")));
-                case UNSUBSCRIBE -> client.done(new ClientFrame.Unsubscribe(1, client.nextRequest(), ABANDONED, true));
+                case UNSUBSCRIBE ->
+                    client.done(new ClientFrame.Unsubscribe(1, client.nextRequest(), ABANDONED, true, ""));
                 case EXPIRE -> partition.advance(DAY_MS);
             }
         }

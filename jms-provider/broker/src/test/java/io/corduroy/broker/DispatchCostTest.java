@@ -170,7 +170,7 @@ class DispatchCostTest {
                 Deliver first = own.remove();
                 int number = Integer.parseInt(TestClient.textOf(first));
                 assertThat(lastByKey.put(number % keys, number)).isIn(null, number - keys);
-                client.done(new ClientFrame.Acknowledge(
+                client.done(TestFrames.acknowledge(
                         1, client.nextRequest(), 1 + id % consumers, id, 0, TestClient.rangesOf(List.of(first))));
                 if (++done % 10 != 0 || pattern == Pattern.SLOW_GROUP) {
                     client.credit(id, 1);

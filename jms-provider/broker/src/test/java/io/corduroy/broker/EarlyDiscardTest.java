@@ -6,7 +6,6 @@ import io.corduroy.log.Admission;
 import io.corduroy.log.LogConfig;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.SubscriptionSpec;
-import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer.Mode;
 import io.corduroy.protocol.frame.ServerFrame;
 import java.io.IOException;
@@ -80,7 +79,7 @@ class EarlyDiscardTest {
         assertThat(partition.log.admission()).isEqualTo(Admission.OPEN);
         int kept = retained();
         assertThat(kept).isBetween(sent * 2 / 3, sent - 1);
-        client.done(new ClientFrame.OpenConsumer(
+        client.done(TestFrames.openConsumer(
                 1,
                 client.nextRequest(),
                 90,

@@ -31,7 +31,7 @@ class EarlyNumbersTest {
     void numbersLostInACrashGoToNobodyElse() {
         TestClient lost = new TestClient(partition);
         partition.connect(lost).tell(new ClientFrame.Attach(1, lost.nextRequest(), 0, true));
-        lost.tell(new ClientFrame.OpenProducer(1, lost.nextRequest(), 1));
+        lost.tell(new ClientFrame.OpenProducer(1, lost.nextRequest(), 1, 0));
         long client = lost.all(ServerFrame.Attached.class).get(0).client();
         long producer = lost.all(ServerFrame.ProducerOpened.class).get(0).producer();
 
@@ -69,7 +69,7 @@ class EarlyNumbersTest {
         TestClient lost = new TestClient(partition);
         attach(lost, 0);
         for (int session = 1; session <= 200; session++) {
-            lost.tell(new ClientFrame.OpenProducer(1, lost.nextRequest(), session));
+            lost.tell(new ClientFrame.OpenProducer(1, lost.nextRequest(), session, 0));
         }
         partition.turn();
         List<ServerFrame.ProducerOpened> early = lost.all(ServerFrame.ProducerOpened.class);
@@ -85,7 +85,7 @@ class EarlyNumbersTest {
         partition = TestPartition.atLevel(ClusterLevel.L3);
         TestClient client = new TestClient(partition);
         attach(client, 0);
-        client.tell(new ClientFrame.OpenProducer(1, client.nextRequest(), 1));
+        client.tell(new ClientFrame.OpenProducer(1, client.nextRequest(), 1, 0));
         assertThat(client.all(ServerFrame.ProducerOpened.class)).isEmpty();
         partition.settle();
         long producer = client.all(ServerFrame.ProducerOpened.class).get(0).producer();

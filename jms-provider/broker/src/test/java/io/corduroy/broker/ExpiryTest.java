@@ -103,7 +103,7 @@ class ExpiryTest {
         partition.settle();
         partition.nowMs += 100;
 
-        client.tell(new ClientFrame.OpenConsumer(
+        client.tell(TestFrames.openConsumer(
                 1,
                 client.nextRequest(),
                 1,

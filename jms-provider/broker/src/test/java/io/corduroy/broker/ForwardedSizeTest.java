@@ -23,7 +23,7 @@ class ForwardedSizeTest {
         Origin origin = new Origin("queue://a", "EXPIRED", Optional.of(new MessageIdentity(2, 3, 4)));
 
         forwarder.tell(new ClientFrame.Send(
-                1, forwarder.producer(1), 1, queue, 0, true, false, 4, 5, 0, 0, "", 0, origin, message));
+                1, forwarder.producer(1), 1, queue, 0, true, false, 4, 5, 0, 0, "", 0, origin, message, false));
         partition.settle();
 
         assertThat(partition.depth(queue)).isOne();

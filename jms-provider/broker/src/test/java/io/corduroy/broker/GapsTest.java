@@ -64,7 +64,7 @@ class GapsTest extends ReplayFixture {
 
     private Fetched read(long offset, int maxBytes, String selector, boolean inPlace) {
         return client.ask(
-                new ClientFrame.Read(1, client.nextRequest(), stream, 0, offset, maxBytes, 0, selector, inPlace, false),
+                TestFrames.read(1, client.nextRequest(), stream, 0, offset, maxBytes, 0, selector, inPlace, false),
                 Fetched.class);
     }
 
@@ -98,7 +98,7 @@ class GapsTest extends ReplayFixture {
 
     private long find(long timestampMs) {
         return client.ask(
-                        new ClientFrame.FindOffset(1, client.nextRequest(), stream, timestampMs),
+                        new ClientFrame.FindOffset(1, client.nextRequest(), stream, timestampMs, false),
                         ServerFrame.OffsetFound.class)
                 .offset();
     }

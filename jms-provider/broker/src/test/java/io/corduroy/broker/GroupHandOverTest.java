@@ -31,7 +31,7 @@ class GroupHandOverTest {
     }
 
     private void open(TestClient by, int consumer, Mode mode, int credit, List<ServerFrame.Deliver> held) {
-        by.done(new ClientFrame.OpenConsumer(
+        by.done(TestFrames.openConsumer(
                 1,
                 by.nextRequest(),
                 consumer,
@@ -223,7 +223,7 @@ class GroupHandOverTest {
 
         client.attach();
         open(client, 1, Mode.SHARED, 0, List.of());
-        ServerFrame.Failed failed = client.failed(new ClientFrame.Acknowledge(1, client.nextRequest(), 1, 1, 0, held));
+        ServerFrame.Failed failed = client.failed(TestFrames.acknowledge(1, client.nextRequest(), 1, 1, 0, held));
 
         assertThat(failed.text()).contains("were dispatched to other consumers");
         assertThat(partition.depth(queue)).isEqualTo(1);

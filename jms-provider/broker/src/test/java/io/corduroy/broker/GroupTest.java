@@ -30,7 +30,7 @@ class GroupTest {
     }
 
     private void consumeExclusively(TestClient by, int consumer, int credit, List<ServerFrame.Deliver> held) {
-        by.done(new ClientFrame.OpenConsumer(
+        by.done(TestFrames.openConsumer(
                 1,
                 by.nextRequest(),
                 consumer,

@@ -52,7 +52,7 @@ final class LargeBody {
 
     static ClientFrame.Send send(
             long producer, long sequence, int destination, long transaction, boolean persistent, int chunks) {
-        return new ClientFrame.Send(
+        return TestFrames.send(
                 1,
                 producer,
                 sequence,

@@ -404,7 +404,7 @@ class LargeMessageTest {
     @Test
     void browsersFetchWithoutTaking() {
         send(body, 1, queue, true);
-        client.done(new ClientFrame.OpenConsumer(
+        client.done(TestFrames.openConsumer(
                 1, client.nextRequest(), 5, 1, queue, SubscriptionSpec.OF_QUEUE, "", 10, Mode.BROWSE, List.of()));
         ServerFrame.Deliver shown = client.takeDeliveries().get(0);
 
@@ -419,7 +419,7 @@ class LargeMessageTest {
         for (int i = 1; i <= 3; i++) {
             send(new LargeBody(i, CHUNKS), i, queue, true);
         }
-        ClientFrame.OpenConsumer browse = new ClientFrame.OpenConsumer(
+        ClientFrame.OpenConsumer browse = TestFrames.openConsumer(
                 1, client.nextRequest(), 5, 1, queue, SubscriptionSpec.OF_QUEUE, "", 10, Mode.BROWSE, List.of());
         client.done(browse);
         ServerFrame.Deliver shown = client.takeDeliveries().get(1);

@@ -111,7 +111,7 @@ class ManyConsumersCostTest {
         }
 
         void acknowledge(Deliver message, int session, long transaction) {
-            client.done(new ClientFrame.Acknowledge(
+            client.done(TestFrames.acknowledge(
                     1,
                     client.nextRequest(),
                     session,

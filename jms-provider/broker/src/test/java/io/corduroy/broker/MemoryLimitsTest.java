@@ -105,7 +105,7 @@ class MemoryLimitsTest {
 
     @Test
     void limitsProducers() {
-        fill("sessions", i -> new ClientFrame.OpenProducer(1, client.nextRequest(), i + 2));
+        fill("sessions", i -> new ClientFrame.OpenProducer(1, client.nextRequest(), i + 2, 0));
 
         assertThat(client.producer(1)).isEqualTo(producer);
     }

@@ -392,7 +392,8 @@ class OperationStepsTest {
                 1,
                 application.nextRequest(),
                 new SubscriptionSpec(SubscriptionSpec.Kind.SHARED_DURABLE, "", "audit", false),
-                true));
+                true,
+                ""));
         partition.settle();
         step.putAll(STEP);
         step.put(OperationCall.HOME, "2");

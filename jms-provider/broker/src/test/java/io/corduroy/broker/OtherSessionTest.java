@@ -28,7 +28,7 @@ class OtherSessionTest {
     }
 
     private void acknowledgeIn(int session, long transaction, List<ServerFrame.Deliver> held) {
-        client.done(new ClientFrame.Acknowledge(
+        client.done(TestFrames.acknowledge(
                 1, client.nextRequest(), session, CONSUMER, transaction, TestClient.rangesOf(held)));
     }
 

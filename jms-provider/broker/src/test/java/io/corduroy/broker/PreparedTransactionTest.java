@@ -513,7 +513,7 @@ class PreparedTransactionTest {
         vanish();
 
         TestClient successor = TestClient.attached(partitions.of(2));
-        successor.done(new ClientFrame.OpenConsumer(
+        successor.done(TestFrames.openConsumer(
                 2,
                 successor.nextRequest(),
                 1,

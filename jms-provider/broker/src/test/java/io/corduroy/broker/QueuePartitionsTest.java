@@ -47,7 +47,12 @@ class QueuePartitionsTest {
         for (int queuePartition = 0; queuePartition < 3; queuePartition++) {
             service.ask(
                     new ClientFrame.OpenDestination(
-                            1, service.nextRequest(), EVENTS.withQueuePartition(queuePartition), false, settings),
+                            1,
+                            service.nextRequest(),
+                            EVENTS.withQueuePartition(queuePartition),
+                            false,
+                            settings,
+                            false),
                     ServerFrame.DestinationOpened.class);
             service.done(service.admin(
                     "subscription.create",
@@ -73,7 +78,7 @@ class QueuePartitionsTest {
                 .containsExactly("ann", "ann", "ann");
         assertThat(service.ask(
                                 new ClientFrame.OpenDestination(
-                                        1, service.nextRequest(), EVENTS.withQueuePartition(3), true, settings),
+                                        1, service.nextRequest(), EVENTS.withQueuePartition(3), true, settings, false),
                                 ServerFrame.Failed.class)
                         .code())
                 .isEqualTo(ErrorCode.DESTINATION_UNKNOWN);

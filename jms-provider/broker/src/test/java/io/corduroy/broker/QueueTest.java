@@ -229,7 +229,7 @@ class QueueTest {
         TestClient outsider = new TestClient(partition);
         partition.connect(outsider);
 
-        assertThat(outsider.failed(new ClientFrame.OpenProducer(1, 1, 1)).code())
+        assertThat(outsider.failed(new ClientFrame.OpenProducer(1, 1, 1, 0)).code())
                 .isEqualTo(ErrorCode.PROTOCOL);
     }
 
@@ -252,7 +252,7 @@ class QueueTest {
         partition.settle();
         int lane = client.deliveries().get(0).lane();
 
-        client.done(new ClientFrame.Acknowledge(
+        client.done(TestFrames.acknowledge(
                 1, client.nextRequest(), 1, 1, 0, List.of(new LaneRange(lane, 0, 0), new LaneRange(lane, 2, 2))));
         client.closeSession(1);
         client.takeDeliveries();

@@ -15,7 +15,7 @@ class ReattachTest {
         long before = client.attach().client();
 
         partition.crash(() -> partition.engine.whenDone(
-                () -> partition.command(partition.connect(client), new ClientFrame.Attach(1, 9, before))));
+                () -> partition.command(partition.connect(client), new ClientFrame.Attach(1, 9, before, false))));
 
         assertThat(client.received)
                 .filteredOn(ServerFrame.Attached.class::isInstance)

@@ -237,7 +237,8 @@ class RecallTest {
         List<ServerFrame.Deliver> late = pulling.takeDeliveries();
         assertThat(idle.takeTexts()).endsWith("3");
 
-        pulling.done(new ClientFrame.Release(1, pulling.nextRequest(), 1, 1, false, TestClient.rangesOf(late), true));
+        pulling.done(
+                new ClientFrame.Release(1, pulling.nextRequest(), 1, 1, false, TestClient.rangesOf(late), true, false));
 
         assertThat(idle.takeTexts()).isEmpty();
         pulling.credit(1, 1);
@@ -255,7 +256,7 @@ class RecallTest {
 
         for (ServerFrame.Deliver each : late) {
             List<LaneRange> one = TestClient.rangesOf(List.of(each));
-            pulling.tell(new ClientFrame.Release(1, pulling.nextRequest(), 1, 1, false, one, true));
+            pulling.tell(new ClientFrame.Release(1, pulling.nextRequest(), 1, 1, false, one, true, false));
             partition.settle();
         }
 

@@ -141,7 +141,8 @@ class RelayMigrationTest {
                     "",
                     0,
                     origin,
-                    delivery.message()));
+                    delivery.message(),
+                    false));
             transfer.tell(transfer.commit(1, 1, 0));
             partition.settle();
             assertThat(transfer.all(ServerFrame.SendRejected.class)).isEmpty();
@@ -196,7 +197,7 @@ class RelayMigrationTest {
         TestClient opener = gathered.client();
         opener.ask(
                 new ClientFrame.OpenDestination(
-                        1, opener.nextRequest(), TOPIC, false, home.topic().settingsForClients()),
+                        1, opener.nextRequest(), TOPIC, false, home.topic().settingsForClients(), false),
                 ServerFrame.DestinationOpened.class);
         old = home.startRelay(RelayDirection.FROM_HOME);
         current = gathered.startRelay(RelayDirection.TO_HOME);
@@ -415,7 +416,7 @@ class RelayMigrationTest {
 
     @Test
     void aDelayedMessageKeepsNoRelayToAHomeWithoutSubscriptions() {
-        old.done(new ClientFrame.Unsubscribe(1, old.nextRequest(), OLD, true));
+        old.done(new ClientFrame.Unsubscribe(1, old.nextRequest(), OLD, true, ""));
         current.tell(current.draft(current.producer(1), gathered.id(), "late")
                 .deliveryDelayMs(DELAY_MS)
                 .frame());
@@ -518,7 +519,7 @@ class RelayMigrationTest {
 
         for (ClientFrame.Command command : List.of(
                 current.consumer(1, 1, gathered.id(), reserved, "", 10, List.of()),
-                new ClientFrame.Unsubscribe(1, current.nextRequest(), reserved, true),
+                new ClientFrame.Unsubscribe(1, current.nextRequest(), reserved, true, ""),
                 current.admin("subscription.delete", named))) {
             assertThat(current.failed(command).text()).contains("reserved");
         }

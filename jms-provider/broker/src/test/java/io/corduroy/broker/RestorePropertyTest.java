@@ -77,7 +77,7 @@ class RestorePropertyTest {
 
         void resume() {
             partition.connect(client);
-            client.tell(new ClientFrame.Attach(1, client.nextRequest(), client.attachedAs()));
+            client.tell(new ClientFrame.Attach(1, client.nextRequest(), client.attachedAs(), false));
             partition.settle();
             boolean refused = !client.all(ServerFrame.Refused.class).isEmpty();
             if (refused) {

@@ -37,7 +37,7 @@ class RestoreTest {
     private static void assertRefused(TestPartition partition, TestClient client) {
         partition.connect(client);
         ServerFrame.Refused refusal = client.ask(
-                new ClientFrame.Attach(1, client.nextRequest(), client.attachedAs()), ServerFrame.Refused.class);
+                new ClientFrame.Attach(1, client.nextRequest(), client.attachedAs(), false), ServerFrame.Refused.class);
         assertThat(refusal.code()).isEqualTo(ErrorCode.RESTORED);
         assertThat(client.received).isEmpty();
     }
@@ -223,7 +223,7 @@ class RestoreTest {
 
         ServerFrame.Refused refusal = later.ask(
                 new ClientFrame.Attach(
-                        1, later.nextRequest(), TestClient.attached(copy).attachedAs()),
+                        1, later.nextRequest(), TestClient.attached(copy).attachedAs(), false),
                 ServerFrame.Refused.class);
 
         assertThat(refusal.text()).contains("older history");

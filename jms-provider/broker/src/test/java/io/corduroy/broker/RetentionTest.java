@@ -6,7 +6,6 @@ import io.corduroy.log.LogConfig;
 import io.corduroy.log.SegmentInfo;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.SubscriptionSpec;
-import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer.Mode;
 import io.corduroy.protocol.frame.ServerFrame;
 import java.util.HashMap;
@@ -51,7 +50,7 @@ class RetentionTest {
     }
 
     private List<ServerFrame.Deliver> retained(int destination, SubscriptionSpec spec) {
-        client.done(new ClientFrame.OpenConsumer(
+        client.done(TestFrames.openConsumer(
                 1, client.nextRequest(), BROWSER, 1, destination, spec, "", 10_000, Mode.BROWSE_RETAINED, List.of()));
         return client.takeDeliveries();
     }

@@ -125,7 +125,19 @@ class SelectiveLimitsTest {
             MessageBatch.put(packed, 1_000, MessageEncoder.encode(fields));
             packed.flip();
             return new ClientFrame.Append(
-                    1, client.nextRequest(), topic, -1, 0, 0, packed, false, false, 0, Optional.of(packed.duplicate()));
+                    1,
+                    client.nextRequest(),
+                    topic,
+                    -1,
+                    0,
+                    0,
+                    packed,
+                    false,
+                    false,
+                    0,
+                    Optional.of(packed.duplicate()),
+                    Optional.empty(),
+                    Integer.MAX_VALUE);
         }
 
         void publish(int count, IntUnaryOperator device) {

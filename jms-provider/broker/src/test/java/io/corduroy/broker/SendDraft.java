@@ -74,7 +74,7 @@ final class SendDraft {
     }
 
     ClientFrame.Send frame() {
-        return new ClientFrame.Send(
+        return TestFrames.send(
                 like.partition(),
                 like.producer(),
                 like.sequence(),

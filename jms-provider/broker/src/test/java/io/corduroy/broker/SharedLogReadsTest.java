@@ -11,6 +11,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -79,7 +80,18 @@ class SharedLogReadsTest {
             readsAtHalf = 2 * read.get(0).next < read.get(0).end ? partition.reads : readsAtHalf;
             for (Stream each : read) {
                 ClientFrame.Read frame = new ClientFrame.Read(
-                        1, client.nextRequest(), each.id, 0, each.next, 1 << 20, 0, "", asKafka, false, asKafka);
+                        1,
+                        client.nextRequest(),
+                        each.id,
+                        0,
+                        each.next,
+                        1 << 20,
+                        0,
+                        "",
+                        asKafka,
+                        false,
+                        asKafka,
+                        Optional.empty());
                 each.next += client.ask(frame, ServerFrame.Fetched.class).count();
             }
         }

@@ -12,7 +12,7 @@ class SharedMessageIdTest {
     private static final Origin COPY = Origin.copyOf(new MessageIdentity(2, 3, 4));
 
     private static Send send(long producer, int queue, Origin origin) {
-        return new Send(1, producer, 1, queue, 0, true, false, 4, 5, 0, 0, "", 0, origin, TestClient.text("x"));
+        return new Send(1, producer, 1, queue, 0, true, false, 4, 5, 0, 0, "", 0, origin, TestClient.text("x"), false);
     }
 
     private static TestClient sendAndConsume(Origin origin) {

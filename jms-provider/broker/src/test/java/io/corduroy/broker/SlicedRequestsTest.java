@@ -231,7 +231,7 @@ class SlicedRequestsTest {
         partition.connect(client);
         assertThat(partition.pausedClients).containsExactly(client.id);
 
-        assertThat(client.ask(new ClientFrame.Attach(1, 1, client.attachedAs()), ServerFrame.Attached.class)
+        assertThat(client.ask(new ClientFrame.Attach(1, 1, client.attachedAs(), false), ServerFrame.Attached.class)
                         .client())
                 .isNotEqualTo(client.attachedAs());
         assertOtherGetsAll(2);
@@ -242,7 +242,7 @@ class SlicedRequestsTest {
         partition.disconnect(client, false);
         TestClient successor = partition.connect(new TestClient(partition, "app", true));
 
-        successor.tell(new ClientFrame.Attach(1, successor.nextRequest(), 0));
+        successor.tell(new ClientFrame.Attach(1, successor.nextRequest(), 0, false));
         while (successor.received.isEmpty()) {
             applyOneSlice();
         }

@@ -246,8 +246,8 @@ class StableOffsetTest {
         client.subscribe(1, stream, AUDIT, "");
         producer.begin("a");
 
-        client.done(new ClientFrame.Acknowledge(
-                2, client.nextRequest(), 1, 1, 0, List.of(new LaneRange(Streams.LANE, 0, 0))));
+        client.done(
+                TestFrames.acknowledge(2, client.nextRequest(), 1, 1, 0, List.of(new LaneRange(Streams.LANE, 0, 0))));
         producer.commit();
 
         assertThat(client.takeTexts()).containsExactly("a");

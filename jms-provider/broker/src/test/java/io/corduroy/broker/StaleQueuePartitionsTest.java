@@ -51,8 +51,8 @@ class StaleQueuePartitionsTest {
 
     private TestClient openQueuePartition(int count) throws InvalidArgumentException {
         TestClient client = TestClient.attached(partition);
-        client.tell(
-                new ClientFrame.OpenDestination(1, client.nextRequest(), TestClient.ORDERS, true, withCount(count)));
+        client.tell(new ClientFrame.OpenDestination(
+                1, client.nextRequest(), TestClient.ORDERS, true, withCount(count), false));
         partition.settle();
         return client;
     }

@@ -101,7 +101,9 @@ class StoredKafkaBatchTest {
                         false,
                         false,
                         stored.remaining(),
-                        Optional.of(stored)),
+                        Optional.of(stored),
+                        Optional.empty(),
+                        Integer.MAX_VALUE),
                 ServerFrame.Appended.class);
         assertThat(response.baseOffset()).isEqualTo(sent.size());
         sent.addAll(texts);
@@ -124,7 +126,8 @@ class StoredKafkaBatchTest {
                             "",
                             true,
                             false,
-                            true),
+                            true,
+                            Optional.empty()),
                     ServerFrame.Fetched.class);
             fetched.stored()
                     .ifPresent(stored -> stored.forEach(new StoredMessages.Visitor() {
@@ -212,7 +215,7 @@ class StoredKafkaBatchTest {
         restart();
         TestClient client = appender.client;
         client.tell(new ClientFrame.Read(
-                1, client.nextRequest(), appender.stream, 0, 0, 1 << 20, 0, "", true, false, false));
+                1, client.nextRequest(), appender.stream, 0, 0, 1 << 20, 0, "", true, false, false, Optional.empty()));
         partition.settle();
         partition.advance(1_000);
 

@@ -49,7 +49,7 @@ class StreamTest {
 
     private ServerFrame.OffsetFound find(long timestampMs) {
         return client.ask(
-                new ClientFrame.FindOffset(1, client.nextRequest(), stream, timestampMs),
+                new ClientFrame.FindOffset(1, client.nextRequest(), stream, timestampMs, false),
                 ServerFrame.OffsetFound.class);
     }
 
@@ -154,7 +154,7 @@ class StreamTest {
 
     private Fetched readInPlace(long offset, int maxBytes) {
         return client.ask(
-                new ClientFrame.Read(1, client.nextRequest(), stream, 0, offset, maxBytes, 0, "", true, false),
+                TestFrames.read(1, client.nextRequest(), stream, 0, offset, maxBytes, 0, "", true, false),
                 Fetched.class);
     }
 
@@ -260,7 +260,7 @@ class StreamTest {
         for (int i = 0; i < times.length; i++) {
             times[i] = 10L * i + random.nextInt(300);
             long transaction = i / 100 == 2 || i % 7 == 0 ? 2L * i + 1 : 0;
-            client.tell(new ClientFrame.Send(
+            client.tell(TestFrames.send(
                     1,
                     producer,
                     i + 1L,
@@ -305,7 +305,8 @@ class StreamTest {
         assertThat(client.failed(new ClientFrame.Read(1, 99, client.open(TestClient.ORDERS), 0, 0, 1, 0, ""))
                         .text())
                 .contains("is not a stream");
-        assertThat(client.failed(new ClientFrame.FindOffset(1, 99, stream, -4)).code())
+        assertThat(client.failed(new ClientFrame.FindOffset(1, 99, stream, -4, false))
+                        .code())
                 .isEqualTo(ErrorCode.INVALID_ARGUMENT);
         client.tell(new ClientFrame.SendChunk(1, producer, 1, 0, false, ByteBuffer.allocate(10)));
         assertThat(client.ask(

@@ -78,8 +78,8 @@ final class TestClient {
 
     ServerFrame.Attached attach() {
         partition.connect(this);
-        ServerFrame.Attached response =
-                ask(new ClientFrame.Attach(partition.number, ++requests, attachedAs), ServerFrame.Attached.class);
+        ServerFrame.Attached response = ask(
+                new ClientFrame.Attach(partition.number, ++requests, attachedAs, false), ServerFrame.Attached.class);
         attachedAs = response.client();
         return response;
     }
@@ -134,7 +134,7 @@ final class TestClient {
 
     long producer(int session) {
         ServerFrame.ProducerOpened opened = ask(
-                new ClientFrame.OpenProducer(partition.number, nextRequest(), session),
+                new ClientFrame.OpenProducer(partition.number, nextRequest(), session, 0),
                 ServerFrame.ProducerOpened.class);
         return opened.producer();
     }
@@ -158,7 +158,7 @@ final class TestClient {
             boolean persistent,
             int priority,
             ByteBuffer bytes) {
-        return new ClientFrame.Send(
+        return TestFrames.send(
                 partition.number,
                 producer,
                 sequence,
@@ -219,7 +219,7 @@ final class TestClient {
             String selector,
             int credit,
             List<LaneRange> held) {
-        return new ClientFrame.OpenConsumer(
+        return TestFrames.openConsumer(
                 partition.number,
                 nextRequest(),
                 consumer,
@@ -264,8 +264,7 @@ final class TestClient {
     }
 
     ClientFrame.Acknowledge acknowledgment(int consumer, long transaction, List<ServerFrame.Deliver> deliveries) {
-        return new ClientFrame.Acknowledge(
-                partition.number, nextRequest(), 1, consumer, transaction, rangesOf(deliveries));
+        return TestFrames.acknowledge(partition.number, nextRequest(), 1, consumer, transaction, rangesOf(deliveries));
     }
 
     void acknowledge(int consumer, List<ServerFrame.Deliver> deliveries) {
@@ -315,7 +314,8 @@ final class TestClient {
                 acknowledgments,
                 false,
                 branch,
-                List.of(all));
+                List.of(all),
+                false);
     }
 
     ClientFrame.PrepareBranch commitAtOnce(BranchId branch, long transaction, long sends, long acknowledgments) {
@@ -328,7 +328,8 @@ final class TestClient {
                 acknowledgments,
                 true,
                 branch,
-                List.of(partition.number));
+                List.of(partition.number),
+                false);
     }
 
     BranchState decide(BranchId branch, boolean commit) {

@@ -383,7 +383,22 @@ class TopicMovesTest {
         Origin origin = new Origin(Origin.textOf(TOPIC), "COMMAND", Optional.of(new MessageIdentity(2, 3, 4)));
 
         transfer.tell(new ClientFrame.Send(
-                HOME, transfer.producer(1), 1, topic, 1, true, true, 4, 5, 0, 0, "", 0, origin, TestClient.text("a")));
+                HOME,
+                transfer.producer(1),
+                1,
+                topic,
+                1,
+                true,
+                true,
+                4,
+                5,
+                0,
+                0,
+                "",
+                0,
+                origin,
+                TestClient.text("a"),
+                false));
         transfer.done(transfer.commit(1, 1, 0));
 
         List<Destination> backlogs = new ArrayList<>();

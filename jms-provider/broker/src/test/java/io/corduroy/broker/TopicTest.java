@@ -239,10 +239,10 @@ class TopicTest {
         client.closeConsumer(1, List.of());
         client.send(producer, topic, "a");
 
-        client.done(new ClientFrame.Unsubscribe(1, client.nextRequest(), DURABLE, false));
+        client.done(new ClientFrame.Unsubscribe(1, client.nextRequest(), DURABLE, false, ""));
 
         assertThat(partition.liveRecords()).isZero();
-        assertThat(client.failed(new ClientFrame.Unsubscribe(1, client.nextRequest(), DURABLE, false))
+        assertThat(client.failed(new ClientFrame.Unsubscribe(1, client.nextRequest(), DURABLE, false, ""))
                         .code())
                 .isEqualTo(ErrorCode.SUBSCRIPTION_UNKNOWN);
     }
@@ -251,7 +251,7 @@ class TopicTest {
     void refusesToUnsubscribeWhileAConsumerIsActive() {
         client.subscribe(1, topic, DURABLE, "");
 
-        assertThat(client.failed(new ClientFrame.Unsubscribe(1, client.nextRequest(), DURABLE, false))
+        assertThat(client.failed(new ClientFrame.Unsubscribe(1, client.nextRequest(), DURABLE, false, ""))
                         .code())
                 .isEqualTo(ErrorCode.IN_USE);
     }

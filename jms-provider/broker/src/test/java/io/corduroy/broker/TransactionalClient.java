@@ -214,8 +214,7 @@ final class TransactionalClient {
         ServerFrame.Fetched fetched;
         do {
             fetched = client.ask(
-                    new ClientFrame.Read(
-                            2, client.nextRequest(), stream, 0, offset, 1 << 20, 0, "", false, uncommitted),
+                    TestFrames.read(2, client.nextRequest(), stream, 0, offset, 1 << 20, 0, "", false, uncommitted),
                     ServerFrame.Fetched.class);
             StreamCursor cursor = new StreamCursor(fetched.messages(), offset);
             while (cursor.next()) {

@@ -278,8 +278,7 @@ class WaitingListsTest {
     private void acknowledge(int id, int count) {
         List<Deliver> first = worker(id).held.subList(0, count);
         if (!first.isEmpty()) {
-            client.done(
-                    new ClientFrame.Acknowledge(1, client.nextRequest(), id + 1, id, 0, TestClient.rangesOf(first)));
+            client.done(TestFrames.acknowledge(1, client.nextRequest(), id + 1, id, 0, TestClient.rangesOf(first)));
         }
         first.clear();
     }

@@ -95,9 +95,9 @@ class AdminServiceTest {
         int former = MetadataImage.partitionOf(ORDERS, PARTITIONS) % PARTITIONS + 1;
         RawClient stale = attachedTo(former);
 
-        stale.say(new ClientFrame.OpenDestination(former, 2, ORDERS, true, Map.of("partitions", "3")));
+        stale.say(new ClientFrame.OpenDestination(former, 2, ORDERS, true, Map.of("partitions", "3"), false));
         int queuePartition = stale.expect(ServerFrame.DestinationOpened.class).destinationId();
-        stale.say(new ClientFrame.OpenProducer(former, 3, 1));
+        stale.say(new ClientFrame.OpenProducer(former, 3, 1, 0));
         stale.say(RawClient.send(
                 former, stale.expect(ServerFrame.ProducerOpened.class).producer(), 1, queuePartition, "late"));
 
@@ -118,7 +118,7 @@ class AdminServiceTest {
         other.say(new ClientFrame.Admin(second, 2, "queue.delete", Map.of("name", "orders")));
         expectDeletion(other);
         if (comesBack) {
-            other.say(new ClientFrame.OpenDestination(second, 3, ORDERS, true, Map.of("partitions", "2")));
+            other.say(new ClientFrame.OpenDestination(second, 3, ORDERS, true, Map.of("partitions", "2"), false));
             other.expect(ServerFrame.DestinationOpened.class);
         }
 
@@ -219,9 +219,9 @@ class AdminServiceTest {
         int home = MetadataImage.partitionOf(ORDERS, PARTITIONS);
         int former = home % PARTITIONS + 1;
         RawClient stale = attachedTo(former);
-        stale.say(new ClientFrame.OpenDestination(former, 2, ORDERS, true, Map.of("partitions", "3")));
+        stale.say(new ClientFrame.OpenDestination(former, 2, ORDERS, true, Map.of("partitions", "3"), false));
         int queuePartition = stale.expect(ServerFrame.DestinationOpened.class).destinationId();
-        stale.say(new ClientFrame.OpenProducer(former, 3, 1));
+        stale.say(new ClientFrame.OpenProducer(former, 3, 1, 0));
         stale.say(RawClient.send(
                 former, stale.expect(ServerFrame.ProducerOpened.class).producer(), 1, queuePartition, "late"));
         stale.expect(ServerFrame.SendConfirmed.class);
@@ -243,9 +243,9 @@ class AdminServiceTest {
         jmx.execute("queue.alter", "name=orders&partitions=" + newCount);
         int second = MetadataImage.partitionOf(ORDERS, PARTITIONS) % PARTITIONS + 1;
         RawClient stale = attachedTo(second);
-        stale.say(new ClientFrame.OpenDestination(second, 2, ORDERS, true, Map.of("partitions", "3")));
+        stale.say(new ClientFrame.OpenDestination(second, 2, ORDERS, true, Map.of("partitions", "3"), false));
         int queuePartition = stale.expect(ServerFrame.DestinationOpened.class).destinationId();
-        stale.say(new ClientFrame.OpenProducer(second, 3, 1));
+        stale.say(new ClientFrame.OpenProducer(second, 3, 1, 0));
 
         stale.say(RawClient.send(
                 second, stale.expect(ServerFrame.ProducerOpened.class).producer(), 1, queuePartition, "late"));
@@ -260,7 +260,7 @@ class AdminServiceTest {
         deleteAllButOneQueuePartition();
         int second = MetadataImage.partitionOf(ORDERS, PARTITIONS) % PARTITIONS + 1;
         RawClient stale = attachedTo(second);
-        stale.say(new ClientFrame.OpenDestination(second, 2, ORDERS, true, Map.of("partitions", "3")));
+        stale.say(new ClientFrame.OpenDestination(second, 2, ORDERS, true, Map.of("partitions", "3"), false));
         stale.expect(ServerFrame.DestinationOpened.class);
 
         jmx.execute("queue.create", "name=orders&partitions=2");

@@ -12,6 +12,7 @@ import io.corduroy.client.engine.SendRequest;
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.Frame;
@@ -128,6 +129,7 @@ final class HostedClient extends EngineHost {
                             0,
                             "",
                             0,
+                            Origin.HERE,
                             StandardCharsets.UTF_8.encode(text)),
                     new SendCompletion() {
                         @Override

@@ -59,7 +59,7 @@ class NodeMetricsTest {
         client.expect(ServerFrame.Welcome.class);
         client.say(new ClientFrame.Attach(1, 1));
         client.expect(ServerFrame.Attached.class);
-        client.say(new ClientFrame.OpenProducer(1, 2, 1));
+        client.say(new ClientFrame.OpenProducer(1, 2, 1, 0));
         producer = client.expect(ServerFrame.ProducerOpened.class).producer();
         createQueue("shallow", 1);
         createQueue("deep \"one\"", 3);

@@ -28,6 +28,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -240,7 +241,7 @@ class NodeTest {
     }
 
     private static long openProducer(RawClient client, int partition) throws InterruptedException {
-        client.say(new ClientFrame.OpenProducer(partition, 3, 1));
+        client.say(new ClientFrame.OpenProducer(partition, 3, 1, 0));
         return client.expect(ServerFrame.ProducerOpened.class).producer();
     }
 
@@ -261,7 +262,7 @@ class NodeTest {
     private static String receive(RawClient client, int partition) throws InterruptedException {
         int destination = openDestination(client, partition);
         client.say(new ClientFrame.OpenConsumer(
-                partition, 5, 1, 1, destination, SubscriptionSpec.OF_QUEUE, "", 10, Mode.SHARED, List.of()));
+                partition, 5, 1, 1, destination, SubscriptionSpec.OF_QUEUE, "", 10, Mode.SHARED, List.of(), Map.of()));
         client.expect(ServerFrame.Done.class);
         ServerFrame.Deliver delivery = client.expect(ServerFrame.Deliver.class);
         client.say(new ClientFrame.Acknowledge(
@@ -270,7 +271,8 @@ class NodeTest {
                 1,
                 1,
                 0,
-                List.of(new LaneRange(delivery.lane(), delivery.sequence(), delivery.sequence()))));
+                List.of(new LaneRange(delivery.lane(), delivery.sequence(), delivery.sequence())),
+                false));
         client.expect(ServerFrame.Done.class);
         return StandardCharsets.UTF_8.decode(delivery.message().duplicate()).toString();
     }

@@ -91,7 +91,7 @@ class SpanningOperationsTest {
     /** Returns whether the partition reports success. */
     private boolean unsubscribeOn(int partition) throws InterruptedException {
         RawClient client = attachedTo(partition);
-        client.say(new ClientFrame.Unsubscribe(partition, 2, AUDIT, true));
+        client.say(new ClientFrame.Unsubscribe(partition, 2, AUDIT, true, ""));
         return client.expect(ServerFrame.class) instanceof ServerFrame.Done;
     }
 
@@ -124,7 +124,12 @@ class SpanningOperationsTest {
         subscribe(STREAM);
         RawClient consumer = attachedTo(3);
         consumer.say(new ClientFrame.OpenDestination(
-                3, 2, new DestinationName(DestinationName.Kind.TOPIC, STREAM).withQueuePartition(2), false, Map.of()));
+                3,
+                2,
+                new DestinationName(DestinationName.Kind.TOPIC, STREAM).withQueuePartition(2),
+                false,
+                Map.of(),
+                false));
         int queuePartition =
                 consumer.expect(ServerFrame.DestinationOpened.class).destinationId();
         consumer.say(new ClientFrame.OpenConsumer(
@@ -132,7 +137,7 @@ class SpanningOperationsTest {
         consumer.expect(ServerFrame.Done.class);
         RawClient client = attachedTo(1);
 
-        client.say(new ClientFrame.Unsubscribe(1, 2, AUDIT, true));
+        client.say(new ClientFrame.Unsubscribe(1, 2, AUDIT, true, ""));
 
         assertThat(client.expect(ServerFrame.Failed.class).code()).isEqualTo(ErrorCode.IN_USE);
         assertThat(unsubscribeOn(2)).isFalse();
@@ -145,7 +150,7 @@ class SpanningOperationsTest {
         RawClient client = attachedTo(partition);
         DestinationName name =
                 new DestinationName(DestinationName.Kind.TOPIC, topic).withQueuePartition(queuePartition);
-        client.say(new ClientFrame.OpenDestination(partition, 2, name, true, Map.of()));
+        client.say(new ClientFrame.OpenDestination(partition, 2, name, true, Map.of(), false));
         int id = client.expect(ServerFrame.DestinationOpened.class).destinationId();
         client.say(new ClientFrame.OpenConsumer(
                 partition, 3, 1, 1, id, AUDIT, selector, 1, ClientFrame.OpenConsumer.Mode.SHARED, List.of(), Map.of()));
@@ -205,7 +210,7 @@ class SpanningOperationsTest {
         subscribe(STREAM);
         RawClient client = attachedTo(1);
         client.say(new ClientFrame.OpenDestination(
-                1, 2, new DestinationName(DestinationName.Kind.TOPIC, STREAM), true, Map.of()));
+                1, 2, new DestinationName(DestinationName.Kind.TOPIC, STREAM), true, Map.of(), false));
         int id = client.expect(ServerFrame.DestinationOpened.class).destinationId();
 
         client.say(new ClientFrame.OpenConsumer(
@@ -271,7 +276,8 @@ class SpanningOperationsTest {
                 2,
                 new DestinationName(DestinationName.Kind.TOPIC, STREAM).withQueuePartition(1),
                 false,
-                settingsOf(0)));
+                settingsOf(0),
+                false));
         opener.expect(ServerFrame.DestinationOpened.class);
         askQueuePartition(0, "topic.alter", Map.of("compact", "true", "retention-time", "none"));
 

@@ -3,6 +3,7 @@ package io.corduroy.broker.record;
 import io.corduroy.log.BatchDecoder;
 import io.corduroy.log.DecodedBatch;
 import io.corduroy.log.RecordBatch;
+import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.frame.ClientFrame.Send;
 import io.corduroy.protocol.message.EncodedMessage;
 import io.corduroy.protocol.message.KafkaBatchDecoder;
@@ -77,7 +78,9 @@ public final class KafkaBatchExpansion implements BatchDecoder {
                     0,
                     record.hasGroups() ? view.wrap(message).groupId().orElse("") : "",
                     0,
-                    message);
+                    Origin.HERE,
+                    message,
+                    false);
             int bound = RelocatedRecord.MAX_HEAD_BYTES + MessageRecord.headBound(send);
             out = bound > out.capacity() ? ByteBuffer.allocate(2 * bound) : out.clear();
             if (relocated) { // readers take only the time of arrival from this header

@@ -25,6 +25,7 @@ import io.corduroy.log.LogFullException;
 import io.corduroy.protocol.AppendStatus;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.KafkaConfigs;
+import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.frame.ClientFrame.Append;
 import io.corduroy.protocol.frame.ClientFrame.Send;
 import io.corduroy.protocol.frame.ServerFrame;
@@ -373,7 +374,9 @@ final class BatchAppendHandler {
                 0,
                 groupId,
                 0,
-                messages.message());
+                Origin.HERE,
+                messages.message(),
+                false);
     }
 
     private void refuse(Request request, BatchRecord batch, SendRefusal refusal) {

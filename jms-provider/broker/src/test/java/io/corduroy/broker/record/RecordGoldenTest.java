@@ -2,6 +2,7 @@ package io.corduroy.broker.record;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.broker.TestFrames;
 import io.corduroy.protocol.BranchId;
 import io.corduroy.protocol.BranchState;
 import io.corduroy.protocol.ClientInstanceId;
@@ -85,7 +86,7 @@ class RecordGoldenTest {
         add("BRANCH_FORGOTTEN", write.branchForgotten(branch));
         add("DISCARDED", write.discarded(7, List.of(new LaneRange(4, 300, 301), new LaneRange(4, 305, 305))));
         add("MEASURED", write.measured(7, List.of(new RetainedLength(4, 300, 1_000))));
-        Send send = new Send(
+        Send send = TestFrames.send(
                 1, 7, 300, 5, 0, true, false, 4, 1_700_000_000_005L, 60_000, 0, "g", 2, ByteBuffer.allocate(0));
         add("MESSAGE head", write.messageHead(send, 0, false, false, 1_700_000_000_000L));
         add("MESSAGE head with a duplicate id", write.messageHead(send, 300, true, true, 1_700_000_000_000L));
@@ -93,7 +94,8 @@ class RecordGoldenTest {
         add("LEVEL_RAISED", write.levelRaised(2));
         add("DESTINATION_REPLACED", write.destinationReplaced(7, ORDERS, Map.of("partitions", "3")));
         Origin origin = new Origin("queue://a", "EXPIRED", Optional.of(new MessageIdentity(-2, 3, 300)));
-        Send forwarded = new Send(1, 7, 300, 5, 0, true, false, 4, 5, 0, 0, "", 0, origin, ByteBuffer.allocate(0));
+        Send forwarded =
+                new Send(1, 7, 300, 5, 0, true, false, 4, 5, 0, 0, "", 0, origin, ByteBuffer.allocate(0), false);
         add("MESSAGE head forwarded", write.messageHead(forwarded, 0, false, false, 0));
 
         add("CONSUMER_REGISTERED", write.consumerRegistered(5, 300));
@@ -110,7 +112,7 @@ class RecordGoldenTest {
         add("FENCE_CHANGED", write.fenceChanged(1, 6));
         add("PROMOTED", write.promoted());
         Origin shared = Origin.copyOf(new MessageIdentity(-2, 3, 300));
-        Send copy = new Send(1, 7, 300, 5, 0, true, false, 4, 5, 0, 0, "", 0, shared, ByteBuffer.allocate(0));
+        Send copy = new Send(1, 7, 300, 5, 0, true, false, 4, 5, 0, 0, "", 0, shared, ByteBuffer.allocate(0), false);
         add("MESSAGE head of a copy", write.messageHead(copy, 0, false, false, 0));
         add("RELEASED by a session", write.released(5, 0, ranges, -2));
         add("MOVABLE_TOPIC_CREATED", write.movableTopicCreated(NEWS, Map.of()));
@@ -124,7 +126,8 @@ class RecordGoldenTest {
                 write.destinationCreated(
                         NEWS, 0, Map.of(SettingOrigins.KEY, SettingOrigins.ofCreation(List.of("overflow")))));
         Origin ofStream = new Origin("topic://a", "COMMAND" + MessageRecord.IN_STREAM_ORDER, origin.identity());
-        Send inOrder = new Send(1, 7, 300, 5, 0, true, false, 9, 5, 0, 0, "", 0, ofStream, ByteBuffer.allocate(0));
+        Send inOrder =
+                new Send(1, 7, 300, 5, 0, true, false, 9, 5, 0, 0, "", 0, ofStream, ByteBuffer.allocate(0), false);
         add("MESSAGE head in stream order", write.messageHead(inOrder, 0, false, false, 0));
         add("HEADER_COPIED", write.headerCopied(300, 5, ByteBuffer.wrap(new byte[] {1, 2, 3})));
         add("REDELIVERY_MARK_RAISED", write.redeliveryMarkRaised(5, 4, 300));

@@ -2,6 +2,7 @@ package io.corduroy.broker.record;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.broker.TestFrames;
 import io.corduroy.protocol.frame.ClientFrame.Send;
 import java.nio.ByteBuffer;
 import java.util.Random;
@@ -17,7 +18,7 @@ class RecordHeadTest {
     void findsTheTimestampAndTheMessageAfterEveryKindOfHead() {
         RecordHead head = new RecordHead();
         for (int i = 0; i < 2_000; i++) {
-            Send send = new Send(
+            Send send = TestFrames.send(
                     1,
                     number(),
                     number(),

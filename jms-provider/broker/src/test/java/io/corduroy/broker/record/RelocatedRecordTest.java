@@ -3,6 +3,7 @@ package io.corduroy.broker.record;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.corduroy.broker.TestFrames;
 import io.corduroy.protocol.frame.ClientFrame.Send;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
@@ -37,7 +38,7 @@ class RelocatedRecordTest {
 
     @Test
     void aRelocatedMessageKeepsItsTimestampInABatchOfAnotherTime() {
-        Send send = new Send(
+        Send send = TestFrames.send(
                 1, 7, 8, 5, 0, true, false, 4, 1_000_500, 60_000, 0, "group", 0, ByteBuffer.wrap(new byte[] {1}));
         String message = hex(writer.messageHead(send, 0, false, false, 1_000_000)) + "01";
         String head = hex(writer.relocatedHead(RelocatedRecord.ENTRY, 5, 4, 300, 1_000_000 - 2_000_000));

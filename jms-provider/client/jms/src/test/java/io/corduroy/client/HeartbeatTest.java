@@ -42,7 +42,19 @@ class HeartbeatTest {
 
     private CorduroyConnectionFactory factoryFor(int heartbeatMs) throws IOException {
         ServerFrame.Welcome welcome = new ServerFrame.Welcome(
-                ProtocolVersion.NEWEST, 1, new MetadataImage(1, List.of()), 1 << 20, 1_000, 100, 100, heartbeatMs);
+                ProtocolVersion.NEWEST,
+                1,
+                new MetadataImage(1, List.of()),
+                1 << 20,
+                1_000,
+                100,
+                100,
+                heartbeatMs,
+                "",
+                false,
+                0,
+                1_024,
+                false);
         LinkHandler<Frame> server = new LinkHandler<>() {
             @Override
             public void onOpen(Link<Frame> link) {}

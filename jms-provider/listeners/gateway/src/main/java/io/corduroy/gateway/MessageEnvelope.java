@@ -5,6 +5,7 @@ import io.corduroy.client.engine.SendRequest;
 import io.corduroy.client.send.ScheduleProperties;
 import io.corduroy.client.send.ScheduledRepeats;
 import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.Times;
 import io.corduroy.protocol.codec.FrameCheck;
 import io.corduroy.protocol.frame.ServerFrame;
@@ -125,6 +126,7 @@ record MessageEnvelope(
                 delayMs,
                 groupId,
                 chunks,
+                Origin.HERE,
                 head);
     }
 }

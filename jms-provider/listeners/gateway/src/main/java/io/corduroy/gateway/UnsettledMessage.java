@@ -72,7 +72,8 @@ public final class UnsettledMessage {
                 NO_BYTES,
                 whole.sentLane(),
                 whole.fromStream(),
-                whole.readByOffset());
+                whole.readByOffset(),
+                false);
     }
 
     /**

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.client.engine.Delivery;
 import io.corduroy.protocol.Origin;
+import io.corduroy.protocol.frame.ServerFrame;
 import java.nio.ByteBuffer;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,8 +16,26 @@ class BranchMessagesTest {
     @CsvSource({"0, true", "101, true", "100, false"})
     @SuppressWarnings("NullAway") // the message needs no receiver here
     void aRollbackDoesNotAwaitAnExpiredMessage(long expirationMs, boolean awaited) {
-        Delivery delivery =
-                new Delivery(1, 1, 4, 1, 1, 1, 1, 1, 0, expirationMs, 0, 0, 0, Origin.HERE, ByteBuffer.allocate(0));
+        Delivery delivery = new Delivery(
+                1,
+                1,
+                4,
+                1,
+                1,
+                1,
+                1,
+                1,
+                0,
+                expirationMs,
+                0,
+                0,
+                0,
+                Origin.HERE,
+                ByteBuffer.allocate(0),
+                ServerFrame.Deliver.SAME_LANE,
+                false,
+                false,
+                false);
         BranchMessages messages = new BranchMessages(true);
 
         messages.onRolledBack(List.of(new UnsettledMessage(null, delivery)), List.of());
@@ -29,7 +48,26 @@ class BranchMessagesTest {
     @ValueSource(booleans = {false, true})
     @SuppressWarnings("NullAway") // the message needs no receiver here
     void aCopyStaysValidIfItsMessageVanishesBeforeOrAfterTheRollback(boolean before) {
-        Delivery delivery = new Delivery(1, 1, 14, 1, 1, 1, 1, 1, 0, 0, 0, 0, 0, Origin.HERE, ByteBuffer.allocate(0));
+        Delivery delivery = new Delivery(
+                1,
+                1,
+                14,
+                1,
+                1,
+                1,
+                1,
+                1,
+                0,
+                0,
+                0,
+                0,
+                0,
+                Origin.HERE,
+                ByteBuffer.allocate(0),
+                ServerFrame.Deliver.SAME_LANE,
+                false,
+                false,
+                false);
         UnsettledMessage copy = new UnsettledMessage(null, delivery);
         BranchMessages messages = new BranchMessages(true);
 

@@ -12,6 +12,7 @@ import io.corduroy.client.message.VendorProperties;
 import io.corduroy.client.send.ScheduleProperties;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.MessageIdentity;
+import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.message.BodyType;
 import io.corduroy.protocol.message.DuplicateDetection;
 import io.corduroy.protocol.message.MessageEncoder;
@@ -87,6 +88,7 @@ final class MessageSending {
                     schedule.delayMs(),
                     group,
                     0,
+                    Origin.HERE,
                     message);
             ProducerIdentity producer =
                     PendingResult.call(client, (engine, done) -> engine.send(request, new Confirmation(done)));

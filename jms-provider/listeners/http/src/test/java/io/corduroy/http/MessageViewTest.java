@@ -16,7 +16,8 @@ class MessageViewTest {
         ByteBuffer none = ByteBuffer.allocate(0);
         ByteBuffer message = MessageEncoder.encode(
                 new MessageFields().opaque(new ForeignHeader("ID:h-1:1:1:1", false, none).encode()));
-        Delivery delivery = new Delivery(1, 1, 4, 0, 1, 7, 1, 1, 0, 0, 0, 0, 0, Origin.HERE, message, 4, false, false);
+        Delivery delivery =
+                new Delivery(1, 1, 4, 0, 1, 7, 1, 1, 0, 0, 0, 0, 0, Origin.HERE, message, 4, false, false, false);
 
         assertThat(MessageView.of(delivery, none)).containsEntry("id", "ID:h-1:1:1:1");
     }

@@ -141,14 +141,9 @@ public sealed interface ClientFrame extends Frame {
             this(partition, requestId, client, early, Optional.empty());
         }
 
-        /** Attaches without early responses. */
-        public Attach(int partition, long requestId, long client) {
-            this(partition, requestId, client, false);
-        }
-
         /** Attaches for the first time. */
         public Attach(int partition, long requestId) {
-            this(partition, requestId, 0);
+            this(partition, requestId, 0, false);
         }
 
         @Override
@@ -182,19 +177,9 @@ public sealed interface ClientFrame extends Frame {
             Map<String, String> settings,
             boolean patient)
             implements Command {
-        /** A request that a caller waits for. */
-        public OpenDestination(
-                int partition,
-                long requestId,
-                DestinationName destination,
-                boolean create,
-                Map<String, String> settings) {
-            this(partition, requestId, destination, create, settings, false);
-        }
-
         /** Opens an unpartitioned destination, or the home of a partitioned one. */
         public OpenDestination(int partition, long requestId, DestinationName destination, boolean create) {
-            this(partition, requestId, destination, create, Map.of());
+            this(partition, requestId, destination, create, Map.of(), false);
         }
     }
 
@@ -205,12 +190,7 @@ public sealed interface ClientFrame extends Frame {
      * @param sessionId number of the session within its client instance, from 1
      * @param previous the session's earlier number, which it keeps if its record was lost; else 0
      */
-    record OpenProducer(int partition, long requestId, int sessionId, long previous) implements Command {
-        /** Opens a producer for the first time. */
-        public OpenProducer(int partition, long requestId, int sessionId) {
-            this(partition, requestId, sessionId, 0);
-        }
-    }
+    record OpenProducer(int partition, long requestId, int sessionId, long previous) implements Command {}
 
     /**
      * Sends a message. The response is {@link ServerFrame.SendConfirmed} once the record has the requested durability,
@@ -254,76 +234,6 @@ public sealed interface ClientFrame extends Frame {
             ByteBuffer message,
             boolean fireAndForget)
             implements Command {
-        /** A message whose sender learns the result. */
-        public Send(
-                int partition,
-                long producer,
-                long sequence,
-                int destinationId,
-                long transaction,
-                boolean persistent,
-                boolean repeated,
-                int priority,
-                long timestampMs,
-                long timeToLiveMs,
-                long deliveryDelayMs,
-                String groupId,
-                int chunks,
-                Origin origin,
-                ByteBuffer message) {
-            this(
-                    partition,
-                    producer,
-                    sequence,
-                    destinationId,
-                    transaction,
-                    persistent,
-                    repeated,
-                    priority,
-                    timestampMs,
-                    timeToLiveMs,
-                    deliveryDelayMs,
-                    groupId,
-                    chunks,
-                    origin,
-                    message,
-                    false);
-        }
-
-        /** A new message. */
-        public Send(
-                int partition,
-                long producer,
-                long sequence,
-                int destinationId,
-                long transaction,
-                boolean persistent,
-                boolean repeated,
-                int priority,
-                long timestampMs,
-                long timeToLiveMs,
-                long deliveryDelayMs,
-                String groupId,
-                int chunks,
-                ByteBuffer message) {
-            this(
-                    partition,
-                    producer,
-                    sequence,
-                    destinationId,
-                    transaction,
-                    persistent,
-                    repeated,
-                    priority,
-                    timestampMs,
-                    timeToLiveMs,
-                    deliveryDelayMs,
-                    groupId,
-                    chunks,
-                    Origin.HERE,
-                    message);
-        }
-
         /** Whether a server forwards the message from another partition. */
         public boolean isForwarded() {
             return origin.isElsewhere();
@@ -440,32 +350,6 @@ public sealed interface ClientFrame extends Frame {
 
         /** The key behind {@code ConsumerOptions.bindsForReader}. */
         public static final String FOR_READER_OPTION = "binding.for-reader";
-
-        /** A consumer that uses the destination's redelivery settings. */
-        public OpenConsumer(
-                int partition,
-                long requestId,
-                int consumerId,
-                int sessionId,
-                int destinationId,
-                SubscriptionSpec subscription,
-                String selector,
-                int credit,
-                Mode mode,
-                List<LaneRange> held) {
-            this(
-                    partition,
-                    requestId,
-                    consumerId,
-                    sessionId,
-                    destinationId,
-                    subscription,
-                    selector,
-                    credit,
-                    mode,
-                    held,
-                    Map.of());
-        }
 
         /** How a consumer consumes. The ordinals are part of the protocol. */
         public enum Mode {
@@ -611,18 +495,7 @@ public sealed interface ClientFrame extends Frame {
             long transaction,
             List<LaneRange> ranges,
             boolean patient)
-            implements Command {
-        /** An acknowledgment that a caller waits for. */
-        public Acknowledge(
-                int partition,
-                long requestId,
-                int sessionId,
-                int consumerId,
-                long transaction,
-                List<LaneRange> ranges) {
-            this(partition, requestId, sessionId, consumerId, transaction, ranges, false);
-        }
-    }
+            implements Command {}
 
     /**
      * Returns deliveries of one consumer to their original positions. The response is Done. They are redelivered to any
@@ -647,22 +520,10 @@ public sealed interface ClientFrame extends Frame {
         /** No session has this ID. */
         private static final int REPORT = 0;
 
-        /** Returns deliveries that may be delivered again. */
-        public Release(
-                int partition,
-                long requestId,
-                int sessionId,
-                int consumerId,
-                boolean seen,
-                List<LaneRange> ranges,
-                boolean unsolicited) {
-            this(partition, requestId, sessionId, consumerId, seen, ranges, unsolicited, false);
-        }
-
         /** Returns seen deliveries, or responds to a recall. */
         public Release(
                 int partition, long requestId, int sessionId, int consumerId, boolean seen, List<LaneRange> ranges) {
-            this(partition, requestId, sessionId, consumerId, seen, ranges, false);
+            this(partition, requestId, sessionId, consumerId, seen, ranges, false, false);
         }
 
         /**
@@ -670,7 +531,7 @@ public sealed interface ClientFrame extends Frame {
          * seen no later one. It would still get them in order, whatever it has seen. The session ID is 0.
          */
         public static Release report(int partition, long requestId, int consumerId, List<LaneRange> ranges) {
-            return new Release(partition, requestId, REPORT, consumerId, false, ranges, true);
+            return new Release(partition, requestId, REPORT, consumerId, false, ranges, true, false);
         }
 
         /**
@@ -797,30 +658,6 @@ public sealed interface ClientFrame extends Frame {
             participants = List.copyOf(participants);
             partial = partial && !participants.isEmpty(); // it is encoded after them; a request without any is rejected
         }
-
-        /** For the only or last transaction of a branch. */
-        public PrepareBranch(
-                int partition,
-                long requestId,
-                int sessionId,
-                long transaction,
-                long sends,
-                long acknowledgments,
-                boolean onePhase,
-                BranchId branch,
-                List<Integer> participants) {
-            this(
-                    partition,
-                    requestId,
-                    sessionId,
-                    transaction,
-                    sends,
-                    acknowledgments,
-                    onePhase,
-                    branch,
-                    participants,
-                    false);
-        }
     }
 
     /**
@@ -850,12 +687,7 @@ public sealed interface ClientFrame extends Frame {
      *     empty
      */
     record Unsubscribe(int partition, long requestId, SubscriptionSpec subscription, boolean anyKind, String keptTopic)
-            implements Command {
-        /** Keeps the subscription on no topic. */
-        public Unsubscribe(int partition, long requestId, SubscriptionSpec subscription, boolean anyKind) {
-            this(partition, requestId, subscription, anyKind, "");
-        }
-    }
+            implements Command {}
 
     /**
      * An administrative command, as listed in {@code io.corduroy.protocol.AdminVerb}. The response is
@@ -909,64 +741,6 @@ public sealed interface ClientFrame extends Frame {
         /** The producer ID of a batch that is not idempotent. */
         public static final long NO_PRODUCER = -1;
 
-        /** A batch without a default limit. */
-        public Append(
-                int partition,
-                long requestId,
-                int destinationId,
-                long producerId,
-                int producerEpoch,
-                int baseSequence,
-                ByteBuffer messages,
-                boolean resumes,
-                boolean transactional,
-                int producedBytes,
-                Optional<ByteBuffer> kafkaBatch,
-                Optional<BatchSummary> summary) {
-            this(
-                    partition,
-                    requestId,
-                    destinationId,
-                    producerId,
-                    producerEpoch,
-                    baseSequence,
-                    messages,
-                    resumes,
-                    transactional,
-                    producedBytes,
-                    kafkaBatch,
-                    summary,
-                    Integer.MAX_VALUE);
-        }
-
-        /** A batch without a summary. */
-        public Append(
-                int partition,
-                long requestId,
-                int destinationId,
-                long producerId,
-                int producerEpoch,
-                int baseSequence,
-                ByteBuffer messages,
-                boolean resumes,
-                boolean transactional,
-                int producedBytes,
-                Optional<ByteBuffer> kafkaBatch) {
-            this(
-                    partition,
-                    requestId,
-                    destinationId,
-                    producerId,
-                    producerEpoch,
-                    baseSequence,
-                    messages,
-                    resumes,
-                    transactional,
-                    producedBytes,
-                    kafkaBatch,
-                    Optional.empty());
-        }
-
         /** A batch that does not come from a Kafka producer. */
         public Append(
                 int partition,
@@ -989,7 +763,9 @@ public sealed interface ClientFrame extends Frame {
                     resumes,
                     transactional,
                     0,
-                    Optional.empty());
+                    Optional.empty(),
+                    Optional.empty(),
+                    Integer.MAX_VALUE);
         }
 
         /** The length of the messages, even if a summary stands for them. */
@@ -1044,60 +820,6 @@ public sealed interface ClientFrame extends Frame {
             boolean kafkaBatches,
             Optional<KafkaBatchSink> sink)
             implements Command {
-        /** Reads into the response only. */
-        public Read(
-                int partition,
-                long requestId,
-                int destinationId,
-                int readerId,
-                long offset,
-                int maxBytes,
-                int waitMs,
-                String selector,
-                boolean inPlace,
-                boolean uncommitted,
-                boolean kafkaBatches) {
-            this(
-                    partition,
-                    requestId,
-                    destinationId,
-                    readerId,
-                    offset,
-                    maxBytes,
-                    waitMs,
-                    selector,
-                    inPlace,
-                    uncommitted,
-                    kafkaBatches,
-                    Optional.empty());
-        }
-
-        /** Reads single messages. */
-        public Read(
-                int partition,
-                long requestId,
-                int destinationId,
-                int readerId,
-                long offset,
-                int maxBytes,
-                int waitMs,
-                String selector,
-                boolean inPlace,
-                boolean uncommitted) {
-            this(
-                    partition,
-                    requestId,
-                    destinationId,
-                    readerId,
-                    offset,
-                    maxBytes,
-                    waitMs,
-                    selector,
-                    inPlace,
-                    uncommitted,
-                    false);
-        }
-
         /** Reads into a packed response. */
         public Read(
                 int partition,
@@ -1108,7 +830,19 @@ public sealed interface ClientFrame extends Frame {
                 int maxBytes,
                 int waitMs,
                 String selector) {
-            this(partition, requestId, destinationId, readerId, offset, maxBytes, waitMs, selector, false, false);
+            this(
+                    partition,
+                    requestId,
+                    destinationId,
+                    readerId,
+                    offset,
+                    maxBytes,
+                    waitMs,
+                    selector,
+                    false,
+                    false,
+                    false,
+                    Optional.empty());
         }
     }
 
@@ -1121,10 +855,5 @@ public sealed interface ClientFrame extends Frame {
      * @param uncommitted whether to go beyond the stable offset, to records of undecided Kafka transactions
      */
     record FindOffset(int partition, long requestId, int destinationId, long timestampMs, boolean uncommitted)
-            implements Command {
-        /** Searches below the stable offset. */
-        public FindOffset(int partition, long requestId, int destinationId, long timestampMs) {
-            this(partition, requestId, destinationId, timestampMs, false);
-        }
-    }
+            implements Command {}
 }

@@ -21,23 +21,7 @@ public final class KeptCommand {
      */
     public static Command copyOf(Command command) {
         if (command instanceof Send send) {
-            return new Send(
-                    send.partition(),
-                    send.producer(),
-                    send.sequence(),
-                    send.destinationId(),
-                    send.transaction(),
-                    send.persistent(),
-                    send.repeated(),
-                    send.priority(),
-                    send.timestampMs(),
-                    send.timeToLiveMs(),
-                    send.deliveryDelayMs(),
-                    send.groupId(),
-                    send.chunks(),
-                    send.origin(),
-                    copyOf(send.message()),
-                    send.fireAndForget());
+            return send.withMessage(copyOf(send.message()));
         }
         if (command instanceof ClientFrame.SendRun run) {
             return new ClientFrame.SendRun(

@@ -63,47 +63,6 @@ public sealed interface ServerFrame extends Frame {
             implements ServerFrame {
         /** The limit of unconfirmed sends if the frame names none. */
         public static final int BASE_MAX_UNCONFIRMED = 1_024;
-
-        /** Without the server's time, and with the base limit of unconfirmed sends. */
-        public Welcome(
-                int version,
-                int node,
-                MetadataImage image,
-                int maxFrameBytes,
-                long maxMessageBytes,
-                int wholeBytes,
-                int chunkBytes,
-                int heartbeatMs,
-                String user,
-                boolean userIdRequired) {
-            this(
-                    version,
-                    node,
-                    image,
-                    maxFrameBytes,
-                    maxMessageBytes,
-                    wholeBytes,
-                    chunkBytes,
-                    heartbeatMs,
-                    user,
-                    userIdRequired,
-                    0,
-                    BASE_MAX_UNCONFIRMED,
-                    false);
-        }
-
-        /** For a client without a user. */
-        public Welcome(
-                int version,
-                int node,
-                MetadataImage image,
-                int maxFrameBytes,
-                long maxMessageBytes,
-                int wholeBytes,
-                int chunkBytes,
-                int heartbeatMs) {
-            this(version, node, image, maxFrameBytes, maxMessageBytes, wholeBytes, chunkBytes, heartbeatMs, "", false);
-        }
     }
 
     /** The server rejects or ends the link, and closes it after this frame. */
@@ -162,12 +121,7 @@ public sealed interface ServerFrame extends Frame {
      * @param settings from the home of a partitioned queue, the settings for its queue partitions; otherwise empty
      */
     record DestinationOpened(int partition, long requestId, int destinationId, Map<String, String> settings)
-            implements ServerFrame {
-        /** For an unpartitioned destination. */
-        public DestinationOpened(int partition, long requestId, int destinationId) {
-            this(partition, requestId, destinationId, Map.of());
-        }
-    }
+            implements ServerFrame {}
 
     /**
      * The session is registered as a producer.
@@ -261,79 +215,6 @@ public sealed interface ServerFrame extends Frame {
             implements ServerFrame {
         /** The {@link #sentLane} of a message whose lane expresses its priority and delivery mode. */
         public static final int SAME_LANE = -1;
-
-        /** A delivery whose count is not presumed. */
-        public Deliver(
-                int partition,
-                int consumerId,
-                int lane,
-                long sequence,
-                int deliveryCount,
-                long producer,
-                long producerSequence,
-                long timestampMs,
-                long expirationMs,
-                long deliveryTimeMs,
-                long bodyBytes,
-                int chunks,
-                Origin origin,
-                ByteBuffer message,
-                int sentLane,
-                boolean fromStream) {
-            this(
-                    partition,
-                    consumerId,
-                    lane,
-                    sequence,
-                    deliveryCount,
-                    producer,
-                    producerSequence,
-                    timestampMs,
-                    expirationMs,
-                    deliveryTimeMs,
-                    bodyBytes,
-                    chunks,
-                    origin,
-                    message,
-                    sentLane,
-                    fromStream,
-                    false);
-        }
-
-        /** A delivery that does not come from a stream. */
-        public Deliver(
-                int partition,
-                int consumerId,
-                int lane,
-                long sequence,
-                int deliveryCount,
-                long producer,
-                long producerSequence,
-                long timestampMs,
-                long expirationMs,
-                long deliveryTimeMs,
-                long bodyBytes,
-                int chunks,
-                Origin origin,
-                ByteBuffer message) {
-            this(
-                    partition,
-                    consumerId,
-                    lane,
-                    sequence,
-                    deliveryCount,
-                    producer,
-                    producerSequence,
-                    timestampMs,
-                    expirationMs,
-                    deliveryTimeMs,
-                    bodyBytes,
-                    chunks,
-                    origin,
-                    message,
-                    SAME_LANE,
-                    false);
-        }
 
         /** The same delivery with another origin and other message bytes. */
         public Deliver with(Origin newOrigin, ByteBuffer newMessage) {
@@ -436,12 +317,7 @@ public sealed interface ServerFrame extends Frame {
      */
     record Appended(
             int partition, long requestId, AppendStatus status, long baseOffset, long startOffset, long appendTimeMs)
-            implements ServerFrame {
-        /** For messages that keep their timestamps. */
-        public Appended(int partition, long requestId, AppendStatus status, long baseOffset, long startOffset) {
-            this(partition, requestId, status, baseOffset, startOffset, -1);
-        }
-    }
+            implements ServerFrame {}
 
     /** The response to {@link ClientFrame.GroupCall}: an encoded {@code GroupResponse}. */
     record GroupReply(int partition, long requestId, ByteBuffer response) implements ServerFrame {}

@@ -135,7 +135,7 @@ final class ArbitraryFrames {
             return new ClientFrame.Credit(credit.partition(), credit.consumerId(), credit.add());
         }
         if (value instanceof ClientFrame.Attach attach && !attach.early()) {
-            return new ClientFrame.Attach(attach.partition(), attach.requestId(), attach.client());
+            return new ClientFrame.Attach(attach.partition(), attach.requestId(), attach.client(), false);
         }
         if (value instanceof ServerFrame.Welcome old && !WireFeature.IN_MEMORY_FLAG.isIn(old.version())) {
             return new ServerFrame.Welcome(

@@ -58,8 +58,8 @@ class FrameGoldenTest {
     void aSendThatIsRepeatedSaysSo() throws MalformedFrameException {
         ByteBuffer golden = Golden.read("frame/Send-repeated", ByteBuffer.allocate(0));
         ByteBuffer message = MessageEncoder.encode(new MessageFields().text("hi"));
-        ClientFrame.Send repeated =
-                new ClientFrame.Send(1, 20, 21, 22, 23, true, true, 4, 1_700_000_000_000L, 60_000, 5, "g", 2, message);
+        ClientFrame.Send repeated = new ClientFrame.Send(
+                1, 20, 21, 22, 23, true, true, 4, 1_700_000_000_000L, 60_000, 5, "g", 2, Origin.HERE, message, false);
 
         assertThat(ProtocolCodec.ofServer(1 << 20).decode(golden.duplicate())).isEqualTo(repeated);
         assertThat(Golden.toHex(BytesOutput.encode(receiverOf(repeated), repeated)))
@@ -158,7 +158,9 @@ class FrameGoldenTest {
         ByteBuffer batch = ByteBuffer.wrap(new byte[] {7});
         return List.of(
                 Named.of("Append-transactional", new ClientFrame.Append(1, 2, 3, 4, 5, 6, batch, false, true)),
-                Named.of("Read-uncommitted", new ClientFrame.Read(1, 2, 3, 4, 5, 6, 7, "", false, true)),
+                Named.of(
+                        "Read-uncommitted",
+                        new ClientFrame.Read(1, 2, 3, 4, 5, 6, 7, "", false, true, false, Optional.empty())),
                 Named.of("FindOffset-uncommitted", new ClientFrame.FindOffset(1, 2, 3, -2, true)));
     }
 
@@ -177,8 +179,8 @@ class FrameGoldenTest {
     @Test
     void aWelcomeThatEndsBeforeTheUserIsForNone() throws MalformedFrameException {
         ByteBuffer golden = Golden.read("frame/Welcome-without-user", ByteBuffer.allocate(0));
-        ServerFrame.Welcome welcome =
-                new ServerFrame.Welcome(1, 7, SampleFrames.IMAGE, 2_097_152, 1L << 40, 1_048_576, 262_144, 15_000);
+        ServerFrame.Welcome welcome = new ServerFrame.Welcome(
+                1, 7, SampleFrames.IMAGE, 2_097_152, 1L << 40, 1_048_576, 262_144, 15_000, "", false, 0, 1_024, false);
 
         assertThat(ProtocolCodec.ofClient(1 << 20).decode(golden.duplicate())).isEqualTo(welcome);
         assertThat(Golden.toHex(BytesOutput.encode(receiverOf(welcome), welcome)))

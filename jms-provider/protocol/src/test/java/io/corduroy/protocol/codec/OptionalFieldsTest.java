@@ -23,9 +23,25 @@ class OptionalFieldsTest {
 
     private final ByteBuffer message = ByteBuffer.wrap(new byte[] {0});
     private final Frame send =
-            new ClientFrame.Send(1, 2, 3, 4, 5, true, false, 9, 1_000, 0, 0, "", 0, FORWARDED, message);
-    private final ServerFrame.Deliver deliver =
-            new ServerFrame.Deliver(1, 2, 4, 5, 1, 6, 7, 1_000, 0, 1_000, 0, 0, FORWARDED, message);
+            new ClientFrame.Send(1, 2, 3, 4, 5, true, false, 9, 1_000, 0, 0, "", 0, FORWARDED, message, false);
+    private final ServerFrame.Deliver deliver = new ServerFrame.Deliver(
+            1,
+            2,
+            4,
+            5,
+            1,
+            6,
+            7,
+            1_000,
+            0,
+            1_000,
+            0,
+            0,
+            FORWARDED,
+            message,
+            ServerFrame.Deliver.SAME_LANE,
+            false,
+            false);
 
     @Test
     void optionalFieldsMatchTheirGoldenFiles() throws MalformedFrameException {
@@ -35,15 +51,15 @@ class OptionalFieldsTest {
                 "Deliver-forwarded",
                 deliver,
                 "Deliver-stream",
-                new ServerFrame.Deliver(1, 2, 4, 5, 1, 6, 7, 1, 0, 1, 0, 0, Origin.HERE, message, 0, true),
+                new ServerFrame.Deliver(1, 2, 4, 5, 1, 6, 7, 1, 0, 1, 0, 0, Origin.HERE, message, 0, true, false),
                 "Deliver-returned",
                 deliver.with(new Origin("", "", FORWARDED.identity()), message),
                 "Release-unsolicited",
-                new ClientFrame.Release(1, 209, 9, 30, false, List.of(), true),
+                new ClientFrame.Release(1, 209, 9, 30, false, List.of(), true, false),
                 "Image-grown",
                 new ServerFrame.Image(GROWN),
                 "Welcome-grown",
-                new ServerFrame.Welcome(2, 7, GROWN, 1, 2, 3, 4, 5),
+                new ServerFrame.Welcome(2, 7, GROWN, 1, 2, 3, 4, 5, "", false, 0, 1_024, false),
                 "Welcome-time",
                 new ServerFrame.Welcome(
                         2, 7, SampleFrames.IMAGE, 1, 2, 3, 4, 5, "", false, 1_700_000_000_000L, 8_192, false));

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 /** The flag of a prepare that another one of the same XA branch follows. */
 class PartialPrepareFrameTest {
     private static final BranchId BRANCH = new BranchId(1, new byte[] {2}, new byte[0]);
-    private static final Frame LAST = new ClientFrame.PrepareBranch(1, 2, 3, 4, 5, 6, false, BRANCH, List.of(1));
+    private static final Frame LAST = new ClientFrame.PrepareBranch(1, 2, 3, 4, 5, 6, false, BRANCH, List.of(1), false);
     private static final Frame PARTIAL =
             new ClientFrame.PrepareBranch(1, 2, 3, 4, 5, 6, false, BRANCH, List.of(1), true);
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.MetadataImage;
+import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.Frame;
@@ -58,7 +59,7 @@ class ProtocolCodecTest {
         List<LaneRange> ranges = IntStream.range(0, 1_000)
                 .mapToObj(i -> new LaneRange(i % LaneRange.LANES, Long.MAX_VALUE - 3L * i - 1, Long.MAX_VALUE - 3L * i))
                 .toList();
-        Frame frame = new ClientFrame.Acknowledge(1, 2, 3, 4, 0, ranges);
+        Frame frame = new ClientFrame.Acknowledge(1, 2, 3, 4, 0, ranges, false);
 
         assertThat(SERVER.decode(BytesOutput.encode(CLIENT, frame))).isEqualTo(frame);
     }
@@ -69,7 +70,22 @@ class ProtocolCodecTest {
                 CLIENT,
                 new ClientFrame.SendRun(IntStream.range(0, ClientFrame.SendRun.MAX_SENDS)
                         .mapToObj(i -> new ClientFrame.Send(
-                                1, 2, i, 3, 0, true, false, 4, 0, 0, 0, "", 0, ByteBuffer.allocate(0)))
+                                1,
+                                2,
+                                i,
+                                3,
+                                0,
+                                true,
+                                false,
+                                4,
+                                0,
+                                0,
+                                0,
+                                "",
+                                0,
+                                Origin.HERE,
+                                ByteBuffer.allocate(0),
+                                false))
                         .toList()));
         ByteBuffer oneMore =
                 ByteBuffer.allocate(full.remaining() + 2).put(full.duplicate()).clear();

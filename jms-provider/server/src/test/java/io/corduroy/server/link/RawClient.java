@@ -1,6 +1,7 @@
 package io.corduroy.server.link;
 
 import io.corduroy.protocol.ClientInstanceId;
+import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.Frame;
@@ -59,7 +60,9 @@ public final class RawClient implements LinkHandler<Frame> {
                 0,
                 "",
                 0,
-                ByteBuffer.wrap(text.getBytes(java.nio.charset.StandardCharsets.UTF_8)));
+                Origin.HERE,
+                ByteBuffer.wrap(text.getBytes(java.nio.charset.StandardCharsets.UTF_8)),
+                false);
     }
 
     /** Says something. */
@@ -142,7 +145,8 @@ public final class RawClient implements LinkHandler<Frame> {
                 frame.origin(),
                 copy.put(frame.message().duplicate()).flip(),
                 frame.sentLane(),
-                frame.fromStream());
+                frame.fromStream(),
+                false);
     }
 
     @Override

@@ -12,6 +12,7 @@ import io.corduroy.gateway.InboundMessage;
 import io.corduroy.gateway.OutboundMessage;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.Origin;
+import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.message.EncodedMessage;
 import io.corduroy.protocol.message.MessageEncoder;
 import jakarta.jms.JMSException;
@@ -69,7 +70,26 @@ final class AmqpParsers {
         ByteBuffer encoded = MessageEncoder.encode(sent.fields);
         EncodedMessage head = EncodedMessage.of(encoded);
         head.validate();
-        Delivery delivery = new Delivery(1, 1, 4, 1, 1, 1, 1, 1, 1, 0, 0, 0, 0, Origin.HERE, encoded);
+        Delivery delivery = new Delivery(
+                1,
+                1,
+                4,
+                1,
+                1,
+                1,
+                1,
+                1,
+                1,
+                0,
+                0,
+                0,
+                0,
+                Origin.HERE,
+                encoded,
+                ServerFrame.Deliver.SAME_LANE,
+                false,
+                false,
+                false);
         GrowingBuffer delivered = new GrowingBuffer();
         ToAmqp.convert(new InboundMessage(delivery, head, head.body(), QUEUE), 1)
                 .forEach(delivered::add);

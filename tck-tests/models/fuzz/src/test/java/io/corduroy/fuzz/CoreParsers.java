@@ -23,6 +23,7 @@ import io.corduroy.harness.CorePackets;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.SubscriptionSpec;
+import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.message.EncodedMessage;
 import io.corduroy.protocol.message.MessageEncoder;
 import io.corduroy.transport.codec.MalformedFrameException;
@@ -87,7 +88,26 @@ final class CoreParsers {
         ByteBuffer encoded = MessageEncoder.encode(converted.fields);
         EncodedMessage head = EncodedMessage.of(encoded);
         head.validate();
-        Delivery delivery = new Delivery(1, 1, 4, 1, 1, 1, 1, 1, 1, 0, 0, 0, 0, Origin.HERE, encoded);
+        Delivery delivery = new Delivery(
+                1,
+                1,
+                4,
+                1,
+                1,
+                1,
+                1,
+                1,
+                1,
+                0,
+                0,
+                0,
+                0,
+                Origin.HERE,
+                encoded,
+                ServerFrame.Deliver.SAME_LANE,
+                false,
+                false,
+                false);
         InboundMessage inbound = new InboundMessage(delivery, head, head.body(), QUEUE);
         CoreWireMessage delivered =
                 CoreMessageConverter.toWire(inbound, 1, 4 * MAX_BYTES, true).message();

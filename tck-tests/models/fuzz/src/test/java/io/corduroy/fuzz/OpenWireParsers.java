@@ -12,6 +12,7 @@ import io.corduroy.openwire.wire.OpenWireCodec;
 import io.corduroy.openwire.wire.WireDestination;
 import io.corduroy.openwire.wire.WireMessage;
 import io.corduroy.protocol.Origin;
+import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.message.EncodedMessage;
 import io.corduroy.protocol.message.MessageEncoder;
 import io.corduroy.transport.codec.MalformedFrameException;
@@ -73,7 +74,26 @@ final class OpenWireParsers {
         ByteBuffer encoded = MessageEncoder.encode(stored.fields);
         EncodedMessage head = EncodedMessage.of(encoded);
         head.validate();
-        Delivery delivery = new Delivery(1, 1, 4, 1, 1, 1, 1, 1, 1, 0, 0, 0, 0, Origin.HERE, encoded);
+        Delivery delivery = new Delivery(
+                1,
+                1,
+                4,
+                1,
+                1,
+                1,
+                1,
+                1,
+                1,
+                0,
+                0,
+                0,
+                0,
+                Origin.HERE,
+                encoded,
+                ServerFrame.Deliver.SAME_LANE,
+                false,
+                false,
+                false);
         WireMessage delivered = OpenWireMessageConverter.toWire(
                 new InboundMessage(delivery, head, head.body(), stored.destination), QUEUE, 1, 11 + input.length % 2);
         ByteBuffer frame =

@@ -75,7 +75,8 @@ final class BranchMutants {
                 p.acknowledgments(),
                 onePhase,
                 p.branch(),
-                p.participants());
+                p.participants(),
+                false);
     }
 
     static Mutant rollsBackWhatIsToBeCommitted() {

@@ -1,6 +1,7 @@
 package io.corduroy.simulation;
 
 import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.frame.ClientFrame.Acknowledge;
 import io.corduroy.protocol.frame.ClientFrame.CloseConsumer;
 import io.corduroy.protocol.frame.ClientFrame.Command;
@@ -15,6 +16,7 @@ import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.simulation.node.Mutant;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -58,7 +60,9 @@ final class CommandMutants {
                 delayMs,
                 s.groupId(),
                 s.chunks(),
-                s.message());
+                Origin.HERE,
+                s.message(),
+                false);
     }
 
     static Mutant invertsPriorities() {
@@ -91,7 +95,9 @@ final class CommandMutants {
                         s.deliveryDelayMs(),
                         s.groupId(),
                         s.chunks(),
-                        s.message()));
+                        Origin.HERE,
+                        s.message(),
+                        false));
     }
 
     private static OpenConsumer open(
@@ -106,7 +112,8 @@ final class CommandMutants {
                 selector,
                 credit,
                 mode,
-                claims ? o.held() : List.of());
+                claims ? o.held() : List.of(),
+                Map.of());
     }
 
     static Mutant ignoresSelectors() {

@@ -22,6 +22,7 @@ import io.corduroy.metadata.PartitionCounts;
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.MessageIdentity;
+import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.group.GroupReader;
@@ -249,6 +250,7 @@ final class Drain {
                                         0,
                                         "key",
                                         0,
+                                        Origin.HERE,
                                         message),
                                 new SendCompletion() {
                                     @Override

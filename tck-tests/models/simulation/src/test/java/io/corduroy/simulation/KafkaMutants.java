@@ -21,6 +21,7 @@ import io.corduroy.simulation.node.Mutant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -66,7 +67,9 @@ final class KafkaMutants {
                         read.waitMs(),
                         read.selector(),
                         false,
-                        true));
+                        true,
+                        false,
+                        Optional.empty()));
     }
 
     static Mutant forgetsWaitingReads() {
@@ -105,7 +108,7 @@ final class KafkaMutants {
                 client.accept(
                         frame instanceof ServerFrame.Appended appended && appended.status() == AppendStatus.DUPLICATE
                                 ? new ServerFrame.Appended(
-                                        frame.partition(), frame.requestId(), appended.status(), 0, 0)
+                                        frame.partition(), frame.requestId(), appended.status(), 0, 0, -1)
                                 : frame);
             }
         };

@@ -1,5 +1,6 @@
 package io.corduroy.simulation;
 
+import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.frame.ClientFrame.Command;
 import io.corduroy.protocol.frame.ClientFrame.Send;
 import io.corduroy.protocol.frame.ClientFrame.SendChunk;
@@ -62,7 +63,9 @@ final class RepetitionMutant implements Mutant {
                 s.deliveryDelayMs(),
                 s.groupId(),
                 s.chunks(),
-                s.message());
+                Origin.HERE,
+                s.message(),
+                false);
     }
 
     @Override

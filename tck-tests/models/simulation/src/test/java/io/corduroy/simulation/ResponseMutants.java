@@ -43,7 +43,10 @@ final class ResponseMutants {
                 d.bodyBytes(),
                 d.chunks(),
                 d.origin(),
-                d.message());
+                d.message(),
+                Deliver.SAME_LANE,
+                false,
+                false);
     }
 
     /** Some reads begin one message early, so that offsets name other messages. */

@@ -34,7 +34,7 @@ record DurableSubscriptions(ResourceRegistry registry, ResourceOpener opener) {
                 Repetition.REPEATED,
                 id -> {
                     sent[0]++;
-                    return new ClientFrame.Unsubscribe(partition, id, subscription, true);
+                    return new ClientFrame.Unsubscribe(partition, id, subscription, true, "");
                 },
                 Completion.of(completion::onDone, failure -> {
                     if (sent[0] > 1 && failure.code() == ErrorCode.SUBSCRIPTION_UNKNOWN) {

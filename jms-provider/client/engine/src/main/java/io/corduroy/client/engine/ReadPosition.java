@@ -145,7 +145,8 @@ final class ReadPosition {
                 ByteBuffer.wrap(message),
                 cursor.priority() + (cursor.persistent() ? 0 : LaneRange.FIRST_TRANSIENT),
                 true,
-                true);
+                true,
+                false);
     }
 
     ClientFrame.Read read(long id, ConsumerSpec spec, long offset, int bytes, int waitMs) {

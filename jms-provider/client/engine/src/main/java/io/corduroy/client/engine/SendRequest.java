@@ -38,36 +38,4 @@ public record SendRequest(
         String groupId,
         int chunks,
         Origin origin,
-        ByteBuffer message) {
-    /** A new message. */
-    public SendRequest(
-            int sessionId,
-            DestinationName destination,
-            int partition,
-            long sequence,
-            boolean transacted,
-            boolean persistent,
-            int priority,
-            long timestampMs,
-            long timeToLiveMs,
-            long deliveryDelayMs,
-            String groupId,
-            int chunks,
-            ByteBuffer message) {
-        this(
-                sessionId,
-                destination,
-                partition,
-                sequence,
-                transacted,
-                persistent,
-                priority,
-                timestampMs,
-                timeToLiveMs,
-                deliveryDelayMs,
-                groupId,
-                chunks,
-                Origin.HERE,
-                message);
-    }
-}
+        ByteBuffer message) {}

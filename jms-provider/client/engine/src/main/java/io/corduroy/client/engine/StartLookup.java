@@ -59,7 +59,8 @@ final class StartLookup {
                         position.partition,
                         id,
                         position.destinationId,
-                        start.isOffset() ? Streams.LATEST : start.value()),
+                        start.isOffset() ? Streams.LATEST : start.value(),
+                        false),
                 offsets -> onFound(position, offsets, completion),
                 completion::onFailed));
     }

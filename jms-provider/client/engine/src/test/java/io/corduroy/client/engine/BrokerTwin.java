@@ -269,7 +269,10 @@ public final class BrokerTwin extends RecordingOutbox {
                                     .sum(),
                             stored.chunks.size(),
                             Origin.HERE,
-                            stored.bytes));
+                            stored.bytes,
+                            ServerFrame.Deliver.SAME_LANE,
+                            false,
+                            false));
                 }
             }
         }
@@ -350,7 +353,19 @@ public final class BrokerTwin extends RecordingOutbox {
                         .mapToObj(number -> new MetadataImage.PartitionInfo(number, 1, "", 1, LOG_ID))
                         .toList());
         response(new ServerFrame.Welcome(
-                ProtocolVersion.NEWEST, 1, image, 4 << 20, 1 << 30, CHUNK_BYTES, CHUNK_BYTES, 10_000));
+                ProtocolVersion.NEWEST,
+                1,
+                image,
+                4 << 20,
+                1 << 30,
+                CHUNK_BYTES,
+                CHUNK_BYTES,
+                10_000,
+                "",
+                false,
+                0,
+                1_024,
+                false));
     }
 
     private void onBye() {
@@ -382,7 +397,7 @@ public final class BrokerTwin extends RecordingOutbox {
             return;
         }
         int id = destinations.computeIfAbsent(command.destination().name(), name -> name.hashCode() & 0xffff);
-        response(new ServerFrame.DestinationOpened(command.partition(), command.requestId(), id));
+        response(new ServerFrame.DestinationOpened(command.partition(), command.requestId(), id, Map.of()));
     }
 
     private void onOpenProducer(ClientFrame.OpenProducer command) {

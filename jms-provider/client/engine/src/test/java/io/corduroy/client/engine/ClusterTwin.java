@@ -235,7 +235,22 @@ final class ClusterTwin implements EngineOutbox {
 
     private void hear(int link, int node, ClientFrame frame) {
         if (!(frame instanceof Command command)) {
-            say(link, new Welcome(ProtocolVersion.NEWEST, node, image(), 4 << 20, 1 << 30, 1_000, 1_000, 0));
+            say(
+                    link,
+                    new Welcome(
+                            ProtocolVersion.NEWEST,
+                            node,
+                            image(),
+                            4 << 20,
+                            1 << 30,
+                            1_000,
+                            1_000,
+                            0,
+                            "",
+                            false,
+                            0,
+                            1_024,
+                            false));
             return;
         }
         int partition = command.partition();

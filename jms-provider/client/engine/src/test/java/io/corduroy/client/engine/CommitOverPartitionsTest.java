@@ -39,7 +39,7 @@ class CommitOverPartitionsTest {
 
     private void send(DestinationName queue, int partition) {
         engine.send(
-                new SendRequest(1, queue, partition, 1, true, true, 4, 0, 0, 0, "", 0, Texts.encode("a")),
+                TestMessages.sendRequest(1, queue, partition, 1, true, true, 4, 0, 0, 0, "", 0, Texts.encode("a")),
                 new Outcome<Nothing>());
     }
 

@@ -252,7 +252,7 @@ class ConsumerStateTest {
     }
 
     private void deliver(ConsumerState to, long sequence) {
-        Delivery delivery = new Delivery(
+        Delivery delivery = TestMessages.delivery(
                 1, to.id(), 4, sequence, 1, 7, 1, sequence + 1, 0, 0, 0, 0, 0, Origin.HERE, ByteBuffer.allocate(10));
         to.onDelivered(delivery);
         registry.onDelivered(to, delivery);

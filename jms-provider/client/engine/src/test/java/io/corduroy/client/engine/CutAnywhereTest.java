@@ -150,6 +150,7 @@ class CutAnywhereTest {
     }
 
     private static SendRequest request(long sequence, String text, boolean transacted) {
-        return new SendRequest(1, ORDERS, 1, sequence, transacted, true, 4, 0, 0, 0, "", 0, Texts.encode(text));
+        return TestMessages.sendRequest(
+                1, ORDERS, 1, sequence, transacted, true, 4, 0, 0, 0, "", 0, Texts.encode(text));
     }
 }

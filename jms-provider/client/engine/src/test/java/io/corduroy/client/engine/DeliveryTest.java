@@ -16,7 +16,7 @@ class DeliveryTest {
     private final Deque<Delivery> waiting = new ArrayDeque<>();
 
     private static Delivery delivery(int partition, int lane, long sequence, int count) {
-        return new Delivery(
+        return TestMessages.delivery(
                 partition, 1, lane, sequence, count, 1, 1, 1, 0, 0, 0, 0, 0, Origin.HERE, ByteBuffer.allocate(0));
     }
 

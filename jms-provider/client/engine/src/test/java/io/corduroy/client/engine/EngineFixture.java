@@ -62,7 +62,7 @@ abstract class EngineFixture {
 
     SendRequest request(DestinationName destination, String text, boolean transacted, boolean persistent, int chunks) {
         sequence++;
-        return new SendRequest(
+        return TestMessages.sendRequest(
                 1, destination, 1, sequence, transacted, persistent, 4, 0, 0, 0, "", chunks, Texts.encode(text));
     }
 

@@ -40,7 +40,7 @@ class MovedPartitionTest {
         Outcome<Nothing> outcome = new Outcome<>();
         int partition = queue.equals(MOVING) ? 1 : 2;
         cluster.engine.send(
-                new SendRequest(
+                TestMessages.sendRequest(
                         1, queue, partition, ++sequence, transacted, true, 4, 0, 0, 0, "", 0, Texts.encode(text)),
                 outcome);
         return outcome;

@@ -20,7 +20,7 @@ class NewEpochTest extends EngineFixture {
             fields.groupId(group);
         }
         engine.send(
-                new SendRequest(
+                TestMessages.sendRequest(
                         1, ORDERS, 1, sequence, false, persistent, 4, 0, 0, 0, group, 0, MessageEncoder.encode(fields)),
                 new Outcome<Nothing>());
         broker.run();

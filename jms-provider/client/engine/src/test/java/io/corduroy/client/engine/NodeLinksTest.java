@@ -85,7 +85,7 @@ class NodeLinksTest {
     }
 
     private Welcome welcome(int node, int... leaders) {
-        return new Welcome(ProtocolVersion.NEWEST, node, image(leaders), 1, 1, 1, 1, 0);
+        return new Welcome(ProtocolVersion.NEWEST, node, image(leaders), 1, 1, 1, 1, 0, "", false, 0, 1_024, false);
     }
 
     private MetadataImage image(int... leaders) {
@@ -101,7 +101,7 @@ class NodeLinksTest {
     }
 
     private void attach(int partition) {
-        links.send(UPLINK, new Attach(partition, partition, 0));
+        links.send(UPLINK, new Attach(partition, partition, 0, false));
     }
 
     /** The leader responds, which attaches the partition. */
@@ -263,13 +263,13 @@ class NodeLinksTest {
         attach(1);
         attached(1, 1);
         links.onRetriableRejection(1, "its disk has failed", 5);
-        links.send(UPLINK, new Attach(1, 17, 0));
+        links.send(UPLINK, new Attach(1, 17, 0, false));
 
         while (links.overdue(network.wakeAtMs, 60_000).isEmpty()) {
             links.onTimer(network.wakeAtMs);
             links.onFrame(1, new Failed(1, 17, ErrorCode.PARTITION_FAILED, "its disk fails still"), network.wakeAtMs);
             if (links.takeLost().contains(1)) {
-                links.send(UPLINK, new Attach(1, 17, 0));
+                links.send(UPLINK, new Attach(1, 17, 0, false));
             }
         }
 
@@ -401,7 +401,7 @@ class NodeLinksTest {
         attached(1, 1);
         links.onRetriableRejection(1, "another node leads", 5);
         assertThat(links.takeLost()).containsExactly(1);
-        links.send(UPLINK, new Attach(1, 17, 0));
+        links.send(UPLINK, new Attach(1, 17, 0, false));
         links.onTimer(100);
 
         assertThat(links.onFrame(1, new Done(1, 9), 101)).isEmpty();

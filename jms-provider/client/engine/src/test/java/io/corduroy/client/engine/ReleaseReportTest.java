@@ -36,7 +36,24 @@ class ReleaseReportTest extends EngineFixture {
             long s = range.firstSequence();
             engine.onFrame(
                     1,
-                    new ServerFrame.Deliver(1, 1, 4, s, 1, 1, s + 1, 0, 0, 0, 0, 0, Origin.HERE, Texts.encode("m")),
+                    new ServerFrame.Deliver(
+                            1,
+                            1,
+                            4,
+                            s,
+                            1,
+                            1,
+                            s + 1,
+                            0,
+                            0,
+                            0,
+                            0,
+                            0,
+                            Origin.HERE,
+                            Texts.encode("m"),
+                            ServerFrame.Deliver.SAME_LANE,
+                            false,
+                            false),
                     broker.nowMs);
         }
         engine.release(1, true, ranges, Completion.ignored());

@@ -2,6 +2,7 @@ package io.corduroy.client.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ClientFrame.Send;
 import io.corduroy.protocol.frame.ClientFrame.SendRun;
@@ -17,7 +18,23 @@ class SendRunsTest {
     private final SendRuns runs = new SendRuns((frame, link) -> written.add(Map.entry(link, frame)));
 
     private static Send send(long sequence, int priority, int bytes) {
-        return new Send(1, 7, sequence, 3, 0, true, false, priority, sequence, 0, 0, "", 0, ByteBuffer.allocate(bytes));
+        return new Send(
+                1,
+                7,
+                sequence,
+                3,
+                0,
+                true,
+                false,
+                priority,
+                sequence,
+                0,
+                0,
+                "",
+                0,
+                Origin.HERE,
+                ByteBuffer.allocate(bytes),
+                false);
     }
 
     private List<Integer> lengths() {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.client.engine.Delivery;
 import io.corduroy.client.engine.ReceiptRoute;
+import io.corduroy.client.engine.TestMessages;
 import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.Frame;
@@ -28,7 +29,8 @@ class ReceiptWriterTest {
             (proxy, method, arguments) -> written.add(arguments[0]));
 
     private static Delivery delivery(int consumer, long sequence) {
-        return new Delivery(1, consumer, 4, sequence, 1, 1, 1, 1, 0, 0, 0, 0, 0, Origin.HERE, ByteBuffer.allocate(0));
+        return TestMessages.delivery(
+                1, consumer, 4, sequence, 1, 1, 1, 1, 0, 0, 0, 0, 0, Origin.HERE, ByteBuffer.allocate(0));
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.corduroy.client.receive;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.client.engine.Delivery;
+import io.corduroy.client.engine.TestMessages;
 import io.corduroy.protocol.Origin;
 import java.nio.ByteBuffer;
 import java.util.Objects;
@@ -15,7 +16,7 @@ class ConsumerQueueTest {
     private final ConsumerQueue queue = new ConsumerQueue(this);
 
     private static Delivery delivery(long sequence) {
-        return new Delivery(1, 1, 4, sequence, 1, 1, 1, 1, 0, 0, 0, 0, 0, Origin.HERE, ByteBuffer.allocate(0));
+        return TestMessages.delivery(1, 1, 4, sequence, 1, 1, 1, 1, 0, 0, 0, 0, 0, Origin.HERE, ByteBuffer.allocate(0));
     }
 
     private synchronized void takeAndPutBack(Runnable between) {

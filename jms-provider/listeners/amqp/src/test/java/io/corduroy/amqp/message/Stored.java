@@ -5,6 +5,7 @@ import io.corduroy.gateway.GrowingBuffer;
 import io.corduroy.gateway.InboundMessage;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.Origin;
+import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.message.EncodedMessage;
 import io.corduroy.protocol.message.MessageEncoder;
 import jakarta.jms.JMSException;
@@ -40,7 +41,26 @@ record Stored(ByteBuffer bytes) {
 
     /** What a consumer gets after the header. */
     String delivered() throws JMSException {
-        Delivery delivery = new Delivery(0, 1, 4, 1, 1, 1, 1, 1, 1, 0, 1, 0, 0, Origin.HERE, bytes);
+        Delivery delivery = new Delivery(
+                0,
+                1,
+                4,
+                1,
+                1,
+                1,
+                1,
+                1,
+                1,
+                0,
+                1,
+                0,
+                0,
+                Origin.HERE,
+                bytes,
+                ServerFrame.Deliver.SAME_LANE,
+                false,
+                false,
+                false);
         GrowingBuffer out = new GrowingBuffer();
         ToAmqp.convert(new InboundMessage(delivery, view(), view().body().asReadOnlyBuffer(), QUEUE), 1)
                 .forEach(out::add);

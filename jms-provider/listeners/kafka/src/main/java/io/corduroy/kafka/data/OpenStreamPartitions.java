@@ -164,7 +164,7 @@ final class OpenStreamPartitions {
                         log,
                         ServerFrame.DestinationOpened.class,
                         id -> new ClientFrame.OpenDestination(
-                                log, id, topic.queuePartitionName(partition), false, settings))
+                                log, id, topic.queuePartitionName(partition), false, settings, false))
                 .thenApply(
                         opened -> new PartitionAddress(log, opened.destinationId(), topic.uuid(), topic.firstEpoch()));
     }

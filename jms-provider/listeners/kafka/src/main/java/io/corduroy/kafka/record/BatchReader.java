@@ -208,6 +208,7 @@ public final class BatchReader {
                     transactional,
                     out.flip(),
                     stored(),
+                    Optional.empty(),
                     hasLargeRecord);
             dropBuffers();
             return Optional.of(batch);

@@ -23,28 +23,6 @@ public record ProducedBatch(
         Optional<BatchSummary> summary,
         boolean hasLargeRecord) {
 
-    /** A batch that has been converted. */
-    public ProducedBatch(
-            long producerId,
-            int producerEpoch,
-            int baseSequence,
-            int count,
-            boolean transactional,
-            ByteBuffer messages,
-            Optional<ByteBuffer> stored,
-            boolean hasLargeRecord) {
-        this(
-                producerId,
-                producerEpoch,
-                baseSequence,
-                count,
-                transactional,
-                messages,
-                stored,
-                Optional.empty(),
-                hasLargeRecord);
-    }
-
     /** The messages, which are converted now if a summary stands for them. */
     public ByteBuffer converted() {
         return summary.map(each -> each.messages().get()).orElse(messages);

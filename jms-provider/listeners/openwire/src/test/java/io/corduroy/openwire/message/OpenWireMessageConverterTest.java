@@ -18,6 +18,7 @@ import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.MessageIdentity;
 import io.corduroy.protocol.Origin;
+import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.message.EncodedMessage;
 import io.corduroy.protocol.message.ForeignHeader;
 import io.corduroy.protocol.message.MessageEncoder;
@@ -269,7 +270,25 @@ class OpenWireMessageConverterTest {
         EncodedMessage head = EncodedMessage.of(encoded);
         int lane = stored.priority + (stored.persistent ? 0 : LaneRange.FIRST_TRANSIENT);
         Delivery delivery = new Delivery(
-                1, 1, lane, ++sequence, 3, -7, 8, 9, stored.timestampMs, stored.expirationMs, 0, 0, 0, origin, encoded);
+                1,
+                1,
+                lane,
+                ++sequence,
+                3,
+                -7,
+                8,
+                9,
+                stored.timestampMs,
+                stored.expirationMs,
+                0,
+                0,
+                0,
+                origin,
+                encoded,
+                ServerFrame.Deliver.SAME_LANE,
+                false,
+                false,
+                false);
         WireDestination destination = OpenWireDestinationConverter.toWire(stored.destination);
         WireMessage wire = OpenWireMessageConverter.toWire(
                 new InboundMessage(delivery, head, head.body(), stored.destination), destination, sequence, version);

@@ -115,7 +115,7 @@ final class ConsumerFrameInputs {
     private static String releases(Target target) throws Exception {
         try (FramePeer peer = new FramePeer(target)) {
             hold(peer, "released");
-            peer.ask(new ClientFrame.Release(1, ID, 1, 1, false, scattered(0, 2, MAX_RANGES), true))
+            peer.ask(new ClientFrame.Release(1, ID, 1, 1, false, scattered(0, 2, MAX_RANGES), true, false))
                     .is("Done");
             peer.ask(ClientFrame.Release.report(1, ID, 1, scattered(0, 2, MAX_RANGES)))
                     .is("Done");
@@ -124,7 +124,7 @@ final class ConsumerFrameInputs {
             peer.ask(new ClientFrame.CloseConsumer(1, ID, 1, scattered(1, 4, MAX_RANGES)))
                     .is("Done");
             return peer.ask(new ClientFrame.Release(
-                            1, ID, 1, 1, true, Collections.nCopies(MAX_RANGES, EVERYTHING), false))
+                            1, ID, 1, 1, true, Collections.nCopies(MAX_RANGES, EVERYTHING), false, false))
                     .is("Done")
                     .toString();
         }
@@ -148,12 +148,14 @@ final class ConsumerFrameInputs {
 
             List<LaneRange> even = scattered(0, 2, count);
             peer.ask(acknowledge(0, scattered(1, 2, count))).is("Done");
-            peer.ask(new ClientFrame.Release(1, ID, 1, 1, true, even, false)).is("Done");
-            peer.ask(new ClientFrame.Release(1, ID, 1, 1, false, List.of(), false)) // ends a recall
+            peer.ask(new ClientFrame.Release(1, ID, 1, 1, true, even, false, false))
+                    .is("Done");
+            peer.ask(new ClientFrame.Release(1, ID, 1, 1, false, List.of(), false, false)) // ends a recall
                     .is("Done");
             peer.call(new ClientFrame.Credit(1, 2, count), ServerFrame.Deliver.class);
             awaitDeliveries(peer, count - 1);
-            peer.ask(new ClientFrame.Release(1, ID, 2, 2, false, even, true)).is("Done");
+            peer.ask(new ClientFrame.Release(1, ID, 2, 2, false, even, true, false))
+                    .is("Done");
             peer.ask(new ClientFrame.Acknowledge(1, ID, 2, 2, 0, scattered(2 * count, 1, 1), false))
                     .is("Done");
 
@@ -206,7 +208,7 @@ final class ConsumerFrameInputs {
             int queue = peer.queue("endpoints");
             Tally opened = peer.flood(3 * count, i -> switch (i % 3) {
                 case 0 -> consumer(i, queue, 1, List.of());
-                case 1 -> new ClientFrame.OpenProducer(1, ID, i);
+                case 1 -> new ClientFrame.OpenProducer(1, ID, i, 0);
                 default -> new ClientFrame.Rollback(1, ID, i - 1, 1);
             });
             peer.flood(count / 10, i -> new ClientFrame.CloseSession(1, ID, i)).is("Done");

@@ -5,6 +5,7 @@ import static io.corduroy.scale.isolation.FramePeer.LANE;
 import static io.corduroy.scale.isolation.Target.size;
 
 import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer;
@@ -91,10 +92,12 @@ final class FrameInputs implements Catalogue {
             ByteBuffer filler = ByteBuffer.allocate(1_000);
             peer.flood(
                     size(3_000, 30_000),
-                    i -> i % 2 == 0 ? new ClientFrame.Attach(1, ID, peer.client) : new ClientFrame.Resumed(1, ID));
+                    i -> i % 2 == 0
+                            ? new ClientFrame.Attach(1, ID, peer.client, false)
+                            : new ClientFrame.Resumed(1, ID));
             return peer.flood(size(3_000, 100_000), i -> switch (i) {
-                        case 0 -> new ClientFrame.OpenProducer(1, ID, 1);
-                        case 1 -> new ClientFrame.Attach(1, ID, peer.client);
+                        case 0 -> new ClientFrame.OpenProducer(1, ID, 1, 0);
+                        case 1 -> new ClientFrame.Attach(1, ID, peer.client, false);
                         default -> new ClientFrame.Append(1, ID, 0, -1, 0, 0, filler, false, false);
                     })
                     .isAmong("Attached", "ProducerOpened", "Done", "DESTINATION_UNKNOWN", "PROTOCOL")
@@ -164,7 +167,9 @@ final class FrameInputs implements Catalogue {
                                             0,
                                             "",
                                             count,
-                                            FramePeer.message(0)))
+                                            Origin.HERE,
+                                            FramePeer.message(0),
+                                            false))
                     .is("SendConfirmed");
             long sequence = peer.call(FramePeer.consumer(1, queue, 1, List.of()), ServerFrame.Deliver.class)
                     .sequence();

@@ -3,6 +3,7 @@ package io.corduroy.scale.isolation;
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.codec.ProtocolCodec;
@@ -96,7 +97,7 @@ final class FramePeer extends Peer {
 
     long producer() throws IOException {
         if (producer == 0) {
-            producer = call(new ClientFrame.OpenProducer(1, ID, 1), ServerFrame.ProducerOpened.class)
+            producer = call(new ClientFrame.OpenProducer(1, ID, 1, 0), ServerFrame.ProducerOpened.class)
                     .producer();
         }
         return producer;
@@ -125,7 +126,9 @@ final class FramePeer extends Peer {
                         0,
                         "",
                         0,
-                        messages.apply(i)));
+                        Origin.HERE,
+                        messages.apply(i),
+                        false));
     }
 
     /** Sends runs with the most messages. */
@@ -135,7 +138,22 @@ final class FramePeer extends Peer {
                 count,
                 i -> new ClientFrame.SendRun(IntStream.range(0, ClientFrame.SendRun.MAX_SENDS)
                         .mapToObj(each -> new ClientFrame.Send(
-                                1, from, ++sequence, destination, 0, true, false, LANE, 1, 0, 0, "", 0, message))
+                                1,
+                                from,
+                                ++sequence,
+                                destination,
+                                0,
+                                true,
+                                false,
+                                LANE,
+                                1,
+                                0,
+                                0,
+                                "",
+                                0,
+                                Origin.HERE,
+                                message,
+                                false))
                         .toList()));
     }
 

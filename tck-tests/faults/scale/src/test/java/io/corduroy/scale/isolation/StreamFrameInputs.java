@@ -19,6 +19,7 @@ import io.corduroy.protocol.transaction.TransactionRequest;
 import java.nio.ByteBuffer;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** The frames of streams and consumer groups. */
@@ -64,12 +65,16 @@ final class StreamFrameInputs {
             Tally repeated = peer.flood(
                     count,
                     count - 1,
-                    i -> new ClientFrame.Read(1, ID, stream, 0, 1_000, 1 << 20, 60_000, selector, false, false));
+                    i -> new ClientFrame.Read(
+                            1, ID, stream, 0, 1_000, 1 << 20, 60_000, selector, false, false, false, Optional.empty()));
             Tally waiting = peer.flood(
-                    count, i -> new ClientFrame.Read(1, i + 2, stream, i + 1, 1_000, 1, 60_000, "", false, false));
+                    count,
+                    i -> new ClientFrame.Read(
+                            1, i + 2, stream, i + 1, 1_000, 1, 60_000, "", false, false, false, Optional.empty()));
             try (FramePeer other = new FramePeer(target)) {
                 other.ask(append(stream, 1)).is("Appended");
-                Tally found = other.flood(count, count, i -> new ClientFrame.FindOffset(1, ID, stream, i % 1_000));
+                Tally found =
+                        other.flood(count, count, i -> new ClientFrame.FindOffset(1, ID, stream, i % 1_000, false));
                 return Tally.sum(List.of(repeated, waiting, found))
                         .isAmong("Fetched", "OffsetFound", "RESOURCE_EXHAUSTED")
                         .toString();

@@ -62,7 +62,7 @@ final class TransactionFrameInputs {
             int queue = ConsumerFrameInputs.hold(peer, "rolled-back");
             peer.ask(ConsumerFrameInputs.acknowledge(1, ConsumerFrameInputs.scattered(0, 2, HELD / 2)))
                     .is("Done");
-            peer.call(new ClientFrame.Attach(1, ID, peer.client), ServerFrame.Attached.class);
+            peer.call(new ClientFrame.Attach(1, ID, peer.client, false), ServerFrame.Attached.class);
             peer.ask(
                             FramePeer.consumer(1, queue, 0, List.of(new LaneRange(LANE, 0, HELD - 1))),
                             new ClientFrame.Resumed(1, ID))
@@ -114,7 +114,8 @@ final class TransactionFrameInputs {
         try (FramePeer peer = new FramePeer(target)) {
             Tally prepared = peer.flood(
                     count,
-                    i -> new ClientFrame.PrepareBranch(1, ID, 1, 2L * (i + 1), 0, 0, false, branch(i), List.of(1)));
+                    i -> new ClientFrame.PrepareBranch(
+                            1, ID, 1, 2L * (i + 1), 0, 0, false, branch(i), List.of(1), false));
             peer.flood(count / 10, i -> new ClientFrame.RecoverBranches(1, ID, 0))
                     .is("Branches");
             peer.flood(count, i -> new ClientFrame.DecideBranch(1, ID, branch(i), false))

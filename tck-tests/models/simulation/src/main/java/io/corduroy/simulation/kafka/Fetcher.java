@@ -9,6 +9,7 @@ import io.corduroy.simulation.records.PartitionModel;
 import io.corduroy.simulation.world.Sizes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Reads stream partitions for one client, and reports every response to the model. */
@@ -51,7 +52,9 @@ final class Fetcher {
                         waitMs,
                         "",
                         false,
-                        !committed),
+                        !committed,
+                        false,
+                        Optional.empty()),
                 response -> stage.expect(client, response, ServerFrame.Fetched.class, again, fetched -> {
                     Fetch fetch = decode(fetched, response.epoch(), committed, offset);
                     partition.model().onFetched(client.name, before, fetch);

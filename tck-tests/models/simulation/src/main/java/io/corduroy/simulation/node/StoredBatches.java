@@ -36,7 +36,9 @@ public final class StoredBatches {
                 append.resumes(),
                 append.transactional(),
                 batch.remaining(),
-                Optional.of(batch));
+                Optional.of(batch),
+                Optional.empty(),
+                Integer.MAX_VALUE);
     }
 
     /** Not one of the JDK's codecs, whose output can differ between machines. */

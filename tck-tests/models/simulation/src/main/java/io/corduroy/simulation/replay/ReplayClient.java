@@ -12,6 +12,7 @@ import io.corduroy.client.engine.SendRequest;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.message.MessageEncoder;
@@ -131,6 +132,7 @@ final class ReplayClient {
                         0,
                         "",
                         0,
+                        Origin.HERE,
                         bytes),
                 new SendCompletion() {
                     @Override

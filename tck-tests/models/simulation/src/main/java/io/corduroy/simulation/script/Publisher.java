@@ -6,6 +6,7 @@ import io.corduroy.client.engine.Route;
 import io.corduroy.client.engine.SendCompletion;
 import io.corduroy.client.engine.SendRequest;
 import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.message.DuplicateDetection;
 import io.corduroy.protocol.message.MessageEncoder;
 import io.corduroy.protocol.message.MessageFields;
@@ -155,6 +156,7 @@ public final class Publisher {
                         delayMs,
                         groupId,
                         0,
+                        Origin.HERE,
                         MessageEncoder.encode(fields)),
                 new SendCompletion() {
                     @Override

@@ -13,6 +13,7 @@ import io.corduroy.client.engine.SendCompletion;
 import io.corduroy.client.engine.SendRequest;
 import io.corduroy.log.LogConfig;
 import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.group.ConsumerHeartbeat;
@@ -219,6 +220,7 @@ class ClockStepsTest {
                     0,
                     "",
                     0,
+                    Origin.HERE,
                     MessageEncoder.encode(new MessageFields().property("number", (long) sent)));
             this.<ProducerIdentity>call(next -> client.engine.send(request, new SendCompletion() {
                 @Override

@@ -8,6 +8,7 @@ import io.corduroy.broker.state.transaction.Transaction;
 import io.corduroy.protocol.BranchId;
 import io.corduroy.protocol.BranchState;
 import io.corduroy.protocol.ClientInstanceId;
+import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.frame.ClientFrame.Send;
 import io.corduroy.protocol.message.DuplicateDetection;
 import io.corduroy.protocol.message.MessageEncoder;
@@ -85,7 +86,9 @@ final class RandomSends {
                     delays && chance.oneIn(oneIn) ? chance.between(1, 20_000) : 0,
                     named ? "group" : "",
                     chunks,
-                    MessageEncoder.encode(fields));
+                    Origin.HERE,
+                    MessageEncoder.encode(fields),
+                    false);
             out.add(out.writer.messageHead(send, transaction, false, hasId, out.twins.nowMs), send.message());
         }
         if (large && chance.oneIn(2)) {

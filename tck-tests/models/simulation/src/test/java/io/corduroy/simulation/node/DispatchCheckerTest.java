@@ -19,6 +19,7 @@ import io.corduroy.simulation.history.Totals;
 import io.corduroy.simulation.network.SimulatedNetwork;
 import io.corduroy.simulation.world.World;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Partition 2 has a part of a transaction that partition 1 decides, and an exclusive consumer waits for it. */
@@ -43,7 +44,8 @@ class DispatchCheckerTest {
     private void open(ClientInstanceId client, Mode mode) {
         watch.onCommand(
                 client,
-                new ClientFrame.OpenConsumer(2, 1, 1, 1, 1, SubscriptionSpec.OF_QUEUE, "", 10, mode, List.of()));
+                new ClientFrame.OpenConsumer(
+                        2, 1, 1, 1, 1, SubscriptionSpec.OF_QUEUE, "", 10, mode, List.of(), Map.of()));
         done(client, 1);
     }
 
@@ -64,7 +66,10 @@ class DispatchCheckerTest {
                         0,
                         0,
                         Origin.HERE,
-                        MessageEncoder.encode(new MessageFields())));
+                        MessageEncoder.encode(new MessageFields()),
+                        ServerFrame.Deliver.SAME_LANE,
+                        false,
+                        false));
     }
 
     private void done(ClientInstanceId client, long request) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.client.engine.Delivery;
 import io.corduroy.protocol.Origin;
+import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.message.MessageEncoder;
 import io.corduroy.protocol.message.MessageFields;
 import io.corduroy.simulation.world.World;
@@ -55,7 +56,11 @@ class ReplayModelTest {
                 0,
                 0,
                 Origin.HERE,
-                MessageEncoder.encode(new MessageFields().property("number", number)));
+                MessageEncoder.encode(new MessageFields().property("number", number)),
+                ServerFrame.Deliver.SAME_LANE,
+                false,
+                false,
+                false);
         model.onSeen(delivery, true);
         model.onAcknowledged(delivery);
     }
