@@ -54,7 +54,7 @@ enum FieldType {
         this.javaType = javaType;
     }
 
-    /** The default encoding of a Java type; null if it has none, as a list. */
+    /** The default encoding of a Java type; null if it has none, such as {@code List}. */
     static @Nullable FieldType defaultFor(Class<?> javaType) {
         for (FieldType type : values()) {
             if (type.javaType != null && type.javaType.isAssignableFrom(javaType)) {

@@ -16,8 +16,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Encodes and decodes the frames that every message causes. They are written by hand to avoid the reflection and boxing
- * of a {@link FrameLayout}. The readers rely on Java evaluating constructor arguments from left to right.
+ * Encodes and decodes the frames that are sent for nearly every message. They are written by hand to avoid the
+ * reflection and boxing of a {@link FrameLayout}.
+ *
+ * <p>The readers rely on Java evaluating constructor arguments from left to right.
  */
 final class HotPathCodec {
     private static final int HIGHEST_PRIORITY = 9;

@@ -17,8 +17,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A frame from client to server. {@link Hello} comes first and {@link Bye} last; all others but
- * {@link Reauthenticate} and {@link MirrorCall} are commands to one partition, which executes a link's commands in arrival order.
+ * A frame from client to server. {@link Hello} comes first and {@link Bye} last; all others but {@link Reauthenticate}
+ * and {@link MirrorCall} are commands to one partition, which executes a link's commands in arrival order.
  *
  * <p>A command with a {@code requestId} gets exactly one response with that ID, unless the link breaks first:
  * {@link ServerFrame.Done}, {@link ServerFrame.Failed} or the frame that its description names. Request IDs start at 1
@@ -36,13 +36,13 @@ public sealed interface ClientFrame extends Frame {
      * @param clientId JMS client identifier, empty if none
      * @param user empty for anonymous
      * @param password empty if none
-     * @param heartbeatMs the client sends a frame at least this often; 0: no heartbeats. It uses the
-     *     interval in Welcome if that is shorter
+     * @param heartbeatMs the client sends a frame at least this often; 0: no heartbeats. It uses the interval in
+     *     Welcome if that is shorter
      * @param resumable whether the client may reconnect and resume its sessions. False for clients in the broker's
      *     process, for which the broker does not wait after a restart
      * @param product name and version, for logs
-     * @param proof the latest {@link ServerFrame.LoginProof} of this connection, which spares the check of the password; empty
-     *     if there is none
+     * @param proof the latest {@link ServerFrame.LoginProof} of this connection, which lets the server skip the
+     *     password check; empty if there is none
      */
     record Hello(
             int minVersion,
@@ -70,13 +70,13 @@ public sealed interface ClientFrame extends Frame {
             this(minVersion, maxVersion, instance, clientId, user, password, heartbeatMs, resumable, product, "");
         }
 
-        /** The same with another proof. */
+        /** A copy with another proof. */
         public Hello withProof(String newer) {
             return new Hello(
                     minVersion, maxVersion, instance, clientId, user, password, heartbeatMs, resumable, product, newer);
         }
 
-        /** Without the password. */
+        /** Omits the password. */
         @Override
         public String toString() {
             return "Hello[instance=" + instance + ", clientId=" + clientId + ", user=" + user + "]";
@@ -91,10 +91,11 @@ public sealed interface ClientFrame extends Frame {
 
     /**
      * Replaces the link's access token with a newer one of the same user. Commands continue meanwhile. The response is
-     * {@link ServerFrame.Reauthenticated}, or {@link ServerFrame.Refused} and a closed link. Only one may be outstanding.
+     * {@link ServerFrame.Reauthenticated}, or {@link ServerFrame.Refused} and a closed link. Only one may be
+     * outstanding.
      */
     record Reauthenticate(String token) implements ClientFrame {
-        /** Without the token. */
+        /** Omits the token. */
         @Override
         public String toString() {
             return "Reauthenticate";
@@ -102,8 +103,8 @@ public sealed interface ClientFrame extends Frame {
     }
 
     /**
-     * A mirror's request to the node, which passes it on to the leaders. The response is {@link ServerFrame.MirrorReply}
-     * or {@link ServerFrame.Failed}, in any order.
+     * A mirror's request to the node, which passes it on to the leaders. The response is
+     * {@link ServerFrame.MirrorReply} or {@link ServerFrame.Failed}, in any order.
      *
      * @param request an encoded {@code MirrorRequest}
      */
@@ -128,15 +129,15 @@ public sealed interface ClientFrame extends Frame {
      * after an established attachment {@linkplain ServerFrame.Failed has failed}.
      *
      * @param client the value from the last {@link ServerFrame.Attached}, 0 if there was none
-     * @param early opens and closes may be answered before their records are committed, and out of
-     *     order. If such an attachment is lost, the next one is known under a new number. The responses to closing an idle
-     *     session and deleting a temporary destination may linger
-     * @param seen since protocol version 9, and only with {@code early}: the last {@link ServerFrame.LogReached}, or {@link
-     *     LogPoint#NONE}. Empty if the client does not want those frames
+     * @param early whether the broker may respond to opens and closes before their records are committed, and out of
+     *     order. If such an attachment is lost, the client gets a new number when it attaches again. The broker may
+     *     delay its response to closing an idle session or deleting a temporary destination
+     * @param seen since protocol version 9, and only with {@code early}: the last {@link ServerFrame.LogReached}, or
+     *     {@link LogPoint#NONE}. Empty if the client does not want those frames
      */
     record Attach(int partition, long requestId, long client, boolean early, Optional<LogPoint> seen)
             implements Command {
-        /** Attaches without naming a point of the log. */
+        /** Attaches without asking for {@link ServerFrame.LogReached} frames. */
         public Attach(int partition, long requestId, long client, boolean early) {
             this(partition, requestId, client, early, Optional.empty());
         }
@@ -167,7 +168,7 @@ public sealed interface ClientFrame extends Frame {
      * @param create create it if it is missing and the server allows automatic creation
      * @param settings for a queue partition of a partitioned queue, the settings at its home partition; the queue
      *     partition is then created if it is missing. Otherwise empty
-     * @param patient no caller waits, so the creation of a temporary destination may linger
+     * @param patient no caller waits for the response, so the broker may delay the creation of a temporary destination
      */
     record OpenDestination(
             int partition,
@@ -188,7 +189,8 @@ public sealed interface ClientFrame extends Frame {
      * {@link ServerFrame.ProducerOpened}. Idempotent: the same session gets the same number.
      *
      * @param sessionId number of the session within its client instance, from 1
-     * @param previous the session's earlier number, which it keeps if its record was lost; else 0
+     * @param previous the session's earlier producer number, or 0. The session keeps that number even if the partition
+     *     has lost the record of it
      */
     record OpenProducer(int partition, long requestId, int sessionId, long previous) implements Command {}
 
@@ -272,8 +274,8 @@ public sealed interface ClientFrame extends Frame {
     }
 
     /**
-     * Consecutive sends of a producer that differ only in their messages and timestamps. The effect and the responses are
-     * those of the single sends.
+     * Consecutive sends of a producer that differ only in their messages and timestamps. The effect and the responses
+     * are those of the single sends.
      */
     record SendRun(List<Send> sends) implements Command {
         public static final int MAX_SENDS = 512;
@@ -329,8 +331,8 @@ public sealed interface ClientFrame extends Frame {
      *     that went to another consumer meanwhile is not sent to this consumer until its session has acknowledged or
      *     released it
      * @param redelivery overrides of the destination's redelivery and dead-letter settings for this consumer, in the
-     *     form of {@link io.corduroy.protocol.DestinationSettings}; empty for none. A server that predates this field
-     *     rejects the frame and closes the link rather than ignore it. Later versions add the keys of {@code ConsumerOptions}
+     *     form of {@link io.corduroy.protocol.DestinationSettings}; empty for none. The map also carries the options of
+     *     {@code ConsumerOptions}
      */
     record OpenConsumer(
             int partition,
@@ -375,12 +377,14 @@ public sealed interface ClientFrame extends Frame {
     /**
      * Adds to a consumer's credit. Each delivery uses one credit. No response.
      *
-     * <p>Adding 0 makes the consumer watch until it adds more or is recalled: it loses its credit when a
-     * drain completes, and while it has none, the leader announces one message with {@link ServerFrame.Drained}.
+     * <p>Adding 0 puts the consumer into watch mode, until it adds more or is recalled. A watching consumer loses its
+     * credit when a drain completes. While it has no credit, the leader does not deliver the next message but announces
+     * it with {@link ServerFrame.Drained}.
      *
-     * @param byteLimit 0 for none: the consumer gets a message only while those since its {@link OpenConsumer}
-     *     have fewer {@linkplain ServerFrame.Deliver#bufferBytes bytes} in all. A frame with a limit does not begin or end a watch
-     * @param withdrawn only with a byte limit: credit to take away, as far as it is unused
+     * @param byteLimit the leader delivers only while the total {@linkplain ServerFrame.Deliver#bufferBytes size} of
+     *     all deliveries since {@link OpenConsumer} is below this limit; 0 leaves the limit as it is. A frame with a
+     *     limit does not start or end watch mode
+     * @param withdrawn how much unused credit to take away; sent only with a byte limit
      */
     record Credit(int partition, int consumerId, int add, long byteLimit, int withdrawn) implements Command {
         /** Leaves the byte limit as it is. */
@@ -390,9 +394,9 @@ public sealed interface ClientFrame extends Frame {
     }
 
     /**
-     * The client has learned that a send is blocked ({@code SEND_BLOCKED}). Until this frame the broker skips the
-     * producer's later sends and chunks, and the client sends all of them again afterwards. The response,
-     * {@link ServerFrame.Done}, comes when the blocked send is worth repeating.
+     * Waits for room after a send was rejected with {@code SEND_BLOCKED}. From the rejection until this frame, the
+     * broker skips the producer's later sends and chunks, and the client sends all of them again afterwards. The
+     * response, {@link ServerFrame.Done}, tells the client to retry the blocked send.
      *
      * @param maxWaitMs after this time the producer's sends are accepted beyond the limit, because its session is
      *     closing; 0: never
@@ -400,50 +404,51 @@ public sealed interface ClientFrame extends Frame {
     record AwaitRoom(int partition, long requestId, long producer, int maxWaitMs) implements Command {}
 
     /**
-     * Takes the place of {@link AwaitRoom} for a client that cannot keep the blocked message. The broker accepts the producer's
-     * next send beyond the limit, so the client repeats it at once. {@link ServerFrame.Done} comes when the destination has room
-     * again, or at once if an earlier such request still waits for that.
+     * Takes the place of {@link AwaitRoom} for a client that cannot keep the blocked message. The broker accepts the
+     * producer's next send beyond the limit, so the client repeats it at once. {@link ServerFrame.Done} comes when the
+     * destination has room again, or at once if an earlier such request still waits for that.
      */
     record ExceedLimit(int partition, long requestId, long producer) implements Command {}
 
     /**
      * Asks whether a gateway may grant credit for a destination. It is full if a message has recently overflowed it, in
-     * a fire-and-forget send or after {@link ExceedLimit}, and such a message would not fit now. The response is {@link
-     * ServerFrame.Done} if there is room, and {@code RESOURCE_EXHAUSTED} if the destination rejects sends. If it blocks
-     * them, the response waits for room, or is {@code SEND_BLOCKED} if the producer cannot join the line. Since
-     * protocol version 9.
+     * a fire-and-forget send or after {@link ExceedLimit}, and such a message would not fit now. The response is
+     * {@link ServerFrame.Done} if there is room, and {@code RESOURCE_EXHAUSTED} if the destination rejects sends. If it
+     * blocks them, the response waits for room, or is {@code SEND_BLOCKED} if the producer cannot be added to the
+     * waiting producers. Since protocol version 9.
      *
-     * @param producer the one that waits in the line; 0 for none
-     * @param destination with its queue partition
+     * @param producer the producer that waits for room; 0 for none
+     * @param destination the destination, including its queue partition
      */
     record CheckRoom(int partition, long requestId, long producer, DestinationName destination) implements Command {}
 
     /**
-     * Precedes a subscription to a wildcard topic. The partition moves the matching topics to log partition 1 as far as it
-     * can, and then responds with Done.
+     * Precedes a subscription to a wildcard topic. The partition moves the matching topics to log partition 1 as far as
+     * it can, and then responds with Done.
      */
     record GatherTopics(int partition, long requestId, DestinationName wildcard) implements Command {}
 
     /**
-     * Responds to {@link ServerFrame.ForgetRoutes}: every send that begins from now on opens its topic again. No response.
+     * Responds to {@link ServerFrame.ForgetRoutes}: every send that begins from now on opens its topic again. No
+     * response.
      */
     record RoutesForgotten(int partition, long round) implements Command {}
 
     /**
-     * The application is about to get a redelivered message. If the client is then lost, this message may become a dead letter,
-     * and those that were only prefetched may not. No response.
+     * The application is about to get a redelivered message. If the client is then lost, this message may become a dead
+     * letter, and those that were only prefetched may not. No response.
      */
     record Processing(int partition, int consumerId, List<LaneRange> ranges) implements Command {}
 
     /**
-     * The application has consumed a message, and an {@link Acknowledge} that includes it follows. If that is late or the
-     * link ends first, the broker acknowledges the message itself. No response.
+     * The application has consumed a message, and an {@link Acknowledge} that includes it follows. If that is late or
+     * the link ends first, the broker acknowledges the message itself. No response.
      */
     record Receipt(int partition, int consumerId, int lane, long sequence) implements Command {}
 
     /**
-     * The consumer's connection is stopped. The broker cancels the consumer's credit and sends {@link ServerFrame.Recall},
-     * unless one is outstanding. New credit resumes delivery.
+     * The consumer's connection is stopped. The broker cancels the consumer's credit and sends
+     * {@link ServerFrame.Recall}, unless one is outstanding. New credit resumes delivery.
      */
     record Suspend(int partition, int consumerId) implements Command {}
 
@@ -451,9 +456,9 @@ public sealed interface ClientFrame extends Frame {
      * Requests the messages that are available now. {@link ServerFrame.Drained} follows the last delivery that the
      * credit allows, so that receiveNoWait can be sure that there is none.
      *
-     * @param lentBytes 0 for none: until the response, the consumer may get one message of up to this size beyond a
-     *     {@linkplain io.corduroy.protocol.consumer.ConsumerOptions#hasStrictByteLimit strict} byte limit. The response then follows that
-     *     message, or says that the leader has none to send
+     * @param lentBytes if not 0, the leader may deliver one message of up to this size before it responds, even beyond
+     *     a {@linkplain io.corduroy.protocol.consumer.ConsumerOptions#hasStrictByteLimit strict} byte limit. The
+     *     response then follows that message, or says that the leader has none to send
      */
     record Drain(int partition, long requestId, int consumerId, int lentBytes) implements Command {
         /** Lends nothing. */
@@ -503,9 +508,11 @@ public sealed interface ClientFrame extends Frame {
      *
      * @param seen true if the application received them (recover, rollback, listener exception): the delivery counts,
      *     and at the limit they are dead-lettered. False if they were only prefetched
-     * @param unsolicited unseen deliveries are not the response to a {@link ServerFrame.Recall} on this link. Seen ones return only because their consumer closed: they count without a
-     *     delay or limit
-     * @param dead seen deliveries are treated as if they had reached the delivery limit. Unseen deliveries are declined: they are not reserved for this consumer
+     * @param unsolicited for unseen deliveries: this frame is not the response to a {@link ServerFrame.Recall} on this
+     *     link. For seen deliveries: they return only because their consumer closed, so the delivery counts, but
+     *     neither the redelivery delay nor the delivery limit applies
+     * @param dead for seen deliveries: treat them as if they had reached the delivery limit. For unseen deliveries: the
+     *     consumer declines them, so they are not reserved for it
      */
     record Release(
             int partition,
@@ -527,24 +534,26 @@ public sealed interface ClientFrame extends Frame {
         }
 
         /**
-         * A resuming consumer names the messages that it has released before, seen or not, and since when it has
-         * seen no later one. It would still get them in order, whatever it has seen. The session ID is 0.
+         * Tells the leader, after a reconnect, which messages the consumer released earlier, seen or not. It lists only
+         * those after whose release the consumer has seen no later message, so delivering them to it again keeps the
+         * order. The session ID is 0.
          */
         public static Release report(int partition, long requestId, int consumerId, List<LaneRange> ranges) {
             return new Release(partition, requestId, REPORT, consumerId, false, ranges, true, false);
         }
 
         /**
-         * The application may have seen these messages, which the consumer still holds. They are flagged as redelivered from now on,
-         * without a delivery count. A broker before 0.9.0 takes this for a {@link #report}, and flags nothing.
+         * Marks messages that the consumer still holds as redelivered, because the application may have seen them. No
+         * delivery is counted. A broker before 0.9.0 takes this for a {@link #report}, and flags nothing.
          */
         public static Release flag(int partition, long requestId, int consumerId, List<LaneRange> ranges) {
             return new Release(partition, requestId, REPORT, consumerId, false, ranges, true, true);
         }
 
         /**
-         * Since version 9: a gateway's consumer holds these messages only because they are too large for its client. That lasts until
-         * it declines messages. An older broker gets a {@link #report}.
+         * Tells the leader that a gateway's consumer holds these messages only because they are too large for its
+         * client. This applies until the consumer declines messages. A broker before protocol version 9 gets a
+         * {@link #report} instead.
          */
         public static Release tooLarge(int partition, long requestId, int consumerId, List<LaneRange> ranges) {
             return new Release(partition, requestId, REPORT, consumerId, false, ranges, false, true);
@@ -609,7 +618,7 @@ public sealed interface ClientFrame extends Frame {
      * asks the coordinator for the outcome; no decision means rollback. A Rollback of a prepared part gets Done at
      * once; its acknowledged messages are released, as counted deliveries, once the coordinator agrees.
      *
-     * @param coordinator the coordinator: the partition whose Commit record is the decision
+     * @param coordinator the partition whose Commit record is the decision
      * @param participants all participating partitions, including the coordinator, without duplicates; must not be
      *     empty. The coordinator remembers a commit until all others have confirmed it
      */
@@ -656,7 +665,7 @@ public sealed interface ClientFrame extends Frame {
             implements Command {
         public PrepareBranch {
             participants = List.copyOf(participants);
-            partial = partial && !participants.isEmpty(); // it is encoded after them; a request without any is rejected
+            partial = partial && !participants.isEmpty(); // encoded after the participants, so it needs some
         }
     }
 
@@ -697,7 +706,7 @@ public sealed interface ClientFrame extends Frame {
      * @param arguments the values by name
      */
     record Admin(int partition, long requestId, String verb, Map<String, String> arguments) implements Command {
-        /** Without the values, which may be secret. */
+        /** Omits the values, which may be secret. */
         @Override
         public String toString() {
             return "Admin[partition=" + partition + ", requestId=" + requestId + ", verb=" + verb + ", arguments="
@@ -709,19 +718,19 @@ public sealed interface ClientFrame extends Frame {
      * Appends messages to one queue partition of a stream, all or none, at consecutive offsets. The response is
      * {@link ServerFrame.Appended}. With a producer ID the command is idempotent, by the rules of KIP-98.
      *
+     * <p>Only a caller in the broker's process can set {@code resumes} and the fields after {@code transactional}. They
+     * are not encoded.
+     *
      * @param producerId 0 or more, chosen by the client; or {@link #NO_PRODUCER}
      * @param baseSequence the producer's sequence of the first message; 0 follows {@link Integer#MAX_VALUE}
      * @param messages entries of a {@code MessageBatch}
-     * @param resumes whether the producer is known to have no earlier batch to send, so that the broker may take up its
-     *     sequence here if it does not know the producer; not encoded, so false over a socket
+     * @param resumes whether the producer is known to have no earlier batch to send, so that the broker may accept any
+     *     base sequence from a producer that it does not know
      * @param transactional whether the batch belongs to the producer's open Kafka transaction
-     * @param producedBytes the size of the Kafka record batch that the messages come from; not encoded, so 0 over a
-     *     socket
-     * @param kafkaBatch that batch, if the broker may store it instead of the messages; not encoded, so empty over a
-     *     socket
-     * @param summary stands for the messages of that batch, and {@code messages} is then empty; not encoded either
-     * @param defaultMaxBytes limits {@code producedBytes} if the stream has no {@code max.message.bytes}; not encoded
-     *     either
+     * @param producedBytes the size of the Kafka record batch that the messages come from, or 0
+     * @param kafkaBatch that batch, if the broker may store it instead of the messages
+     * @param summary describes the messages of that batch if they were not converted; {@code messages} is then empty
+     * @param defaultMaxBytes limits {@code producedBytes} if the stream has no {@code max.message.bytes}
      */
     record Append(
             int partition,
@@ -768,7 +777,7 @@ public sealed interface ClientFrame extends Frame {
                     Integer.MAX_VALUE);
         }
 
-        /** The length of the messages, even if a summary stands for them. */
+        /** The length of the messages in bytes, taken from the summary if there is one. */
         public int messageBytes() {
             return summary.isPresent() ? summary.get().messageBytes() : messages.remaining();
         }
@@ -794,17 +803,21 @@ public sealed interface ClientFrame extends Frame {
     record TransactionCall(int partition, long requestId, ByteBuffer request) implements Command {}
 
     /**
-     * Reads consecutive messages of a stream partition, without a subscription. The response is {@link ServerFrame.Fetched}.
+     * Reads consecutive messages of a stream partition, without a subscription. The response is
+     * {@link ServerFrame.Fetched}.
+     *
+     * <p>Only a caller in the broker's process can set {@code inPlace}, {@code kafkaBatches} and {@code sink}. They are
+     * not encoded.
      *
      * @param readerId a read ends the client's pending read of the same destination and reader
-     * @param maxBytes the limit of the response, which the first message may exceed, and in place the rest of a large log batch;
-     *     0 returns no message
+     * @param maxBytes the size limit of the response; 0 returns no message. The first message may exceed it. With
+     *     {@code inPlace}, so may the rest of a large log batch
      * @param waitMs how long to wait if the offset is the end offset
      * @param selector empty for all messages
-     * @param inPlace whether the response may refer to the broker's memory; not encoded, so false over a socket
+     * @param inPlace whether the response may refer to the broker's memory
      * @param uncommitted whether to go beyond the stable offset, to records of undecided Kafka transactions
-     * @param kafkaBatches whether a response in place may have stored Kafka batches; not encoded either
-     * @param sink may get such batches, and the response then has no messages; not encoded either
+     * @param kafkaBatches with {@code inPlace}, whether the response may contain Kafka batches as they are stored
+     * @param sink if present, the broker may pass those batches to it, and the response then has no messages
      */
     record Read(
             int partition,
@@ -820,7 +833,7 @@ public sealed interface ClientFrame extends Frame {
             boolean kafkaBatches,
             Optional<KafkaBatchSink> sink)
             implements Command {
-        /** Reads into a packed response. */
+        /** Reads committed messages, which are copied into the response. */
         public Read(
                 int partition,
                 long requestId,

@@ -38,10 +38,10 @@ public sealed interface ServerFrame extends Frame {
      * @param wholeBytes longer bodies are sent in chunks
      * @param chunkBytes length of every chunk but the last
      * @param heartbeatMs the server sends a frame at least this often; 0: no heartbeats
-     * @param user the authenticated user; empty for anonymous, or if authentication is off. An authenticated
-     *     client may not name another user as JMSXUserID
-     * @param userIdRequired whether each message must carry the user as JMSXUserID. Without a user: whether the property
-     *     must be absent
+     * @param user the authenticated user; empty for anonymous, or if authentication is off. An authenticated client may
+     *     not name another user as JMSXUserID
+     * @param userIdRequired whether each message must carry the user as JMSXUserID. Without a user: whether the
+     *     property must be absent
      * @param timeMs the server's clock in milliseconds since 1970, 0 if not given
      * @param maxUnconfirmed how many sends of a session may be unconfirmed; lower for a user with a rate limit
      * @param inMemory whether the server loses its data when it stops; from protocol version 9
@@ -81,9 +81,12 @@ public sealed interface ServerFrame extends Frame {
      */
     record Reauthenticated(boolean renewed) implements ServerFrame {}
 
-    /** What the connection puts into each later {@link ClientFrame.Hello}. A newer one follows before it expires. */
+    /**
+     * Proof of a successful login, which the client sends in each later {@link ClientFrame.Hello}. The server sends a
+     * new proof before this one expires.
+     */
     record LoginProof(String proof) implements ServerFrame {
-        /** Without the proof. */
+        /** Omits the proof. */
         @Override
         public String toString() {
             return "LoginProof";
@@ -139,14 +142,14 @@ public sealed interface ServerFrame extends Frame {
             implements ServerFrame {}
 
     /**
-     * Precedes the confirmation of a NON_PERSISTENT send whose destination may soon reject sends. The client then waits for
-     * the result of each, until one is confirmed without this frame.
+     * Precedes the confirmation of a NON_PERSISTENT send whose destination may soon reject sends. The client then waits
+     * for the result of each, until one is confirmed without this frame.
      */
     record NearLimit(int partition, long producer, long sequence) implements ServerFrame {}
 
     /**
-     * Precedes deliveries and destination IDs if the log has grown since the last such frame. Only for a client that has asked for it
-     * in {@link ClientFrame.Attach#seen}. Since protocol version 9.
+     * Precedes deliveries and destination IDs if the log has grown since the last such frame. Only for a client that
+     * has asked for it in {@link ClientFrame.Attach#seen}. Since protocol version 9.
      */
     record LogReached(int partition, LogPoint point) implements ServerFrame {}
 
@@ -157,8 +160,8 @@ public sealed interface ServerFrame extends Frame {
     record ForgetRoutes(int partition, long round) implements ServerFrame {}
 
     /**
-     * Idle destinations are about to be deleted. The client opens those again that it is using, forgets the IDs of the others, and
-     * then responds with {@link ClientFrame.RoutesForgotten}.
+     * Idle destinations are about to be deleted. The client reopens those that it is using, forgets the IDs of the
+     * others, and then responds with {@link ClientFrame.RoutesForgotten}.
      */
     record ForgetDestinations(int partition, long round, List<Integer> destinationIds) implements ServerFrame {
         /** The most IDs in one frame. */
@@ -243,23 +246,25 @@ public sealed interface ServerFrame extends Frame {
                     inDoubt);
         }
 
-        /** What it counts toward a consumer's {@linkplain ClientFrame.Credit#byteLimit byte limit}. */
+        /** The size that counts toward a consumer's {@linkplain ClientFrame.Credit#byteLimit byte limit}. */
         public int bufferBytes() {
             return bufferBytesOf(message);
         }
 
-        /** The same for a message that has no frame yet. */
+        /** The {@link #bufferBytes} of a message that has no frame yet. */
         public static int bufferBytesOf(ByteBuffer message) {
             return message.remaining() + 128;
         }
     }
 
     /**
-     * Everything deliverable has been delivered. With request 0, a browser is at its end, and a consumer that
-     * {@linkplain ClientFrame.Credit watches} could take a message.
+     * The response to {@link ClientFrame.Drain}: everything deliverable has been delivered. With request ID 0, it tells
+     * a browser that it has reached the end, and a consumer in {@linkplain ClientFrame.Credit watch mode} that a
+     * message is available.
      *
-     * @param neededBytes 0 for none: instead, the next message has this size and exceeds a strict byte limit. The
-     *     consumer gets nothing before its next limit or {@linkplain ClientFrame.Drain#lentBytes loan}
+     * @param neededBytes if not 0, the frame only reports that the next message has this size and exceeds the
+     *     consumer's strict byte limit. The consumer gets nothing until it sends a new limit or
+     *     {@link ClientFrame.Drain#lentBytes}
      */
     record Drained(int partition, long requestId, int consumerId, int neededBytes) implements ServerFrame {
         /** Needs no bytes. */
@@ -334,10 +339,13 @@ public sealed interface ServerFrame extends Frame {
      * @param offset the requested offset
      * @param count how many offsets the response covers, including gaps and messages that a selector has rejected
      * @param messages entries as {@code StreamCursor} reads them
-     * @param stored takes the place of the entries; only for a read {@linkplain ClientFrame.Read#inPlace in place}
-     * @param stableOffset the first offset of an undecided Kafka transaction, or the next offset
-     * @param nextOffset the offset that the next message will get. Neither is encoded: over a socket both are the end offset
-     * @param logAppendTime whether the stream's Kafka configs ask for LogAppendTime; not encoded, so false over a socket
+     * @param stored the messages in the broker's memory, instead of {@code messages}; only for a read
+     *     {@linkplain ClientFrame.Read#inPlace in place}
+     * @param stableOffset the first offset of an undecided Kafka transaction, or else the next offset; not encoded, so
+     *     the end offset over a socket
+     * @param nextOffset the offset that the next message will get; not encoded, so the end offset over a socket
+     * @param logAppendTime whether the stream's Kafka configs ask for LogAppendTime; not encoded, so false over a
+     *     socket
      */
     record Fetched(
             int partition,
@@ -352,7 +360,7 @@ public sealed interface ServerFrame extends Frame {
             long nextOffset,
             boolean logAppendTime)
             implements ServerFrame {
-        /** A packed response. */
+        /** A response with only the fields that are encoded. */
         public Fetched(
                 int partition,
                 long requestId,
