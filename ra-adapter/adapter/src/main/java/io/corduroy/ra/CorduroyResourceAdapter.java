@@ -84,7 +84,7 @@ public final class CorduroyResourceAdapter extends BrokerProperties implements R
     public void start(BootstrapContext context) throws ResourceAdapterInternalException {
         try {
             server = new Server(context, context.getWorkManager());
-            embedded = access().factory().openEmbedded();
+            embedded = access().factory().shareEmbedded();
         } catch (IllegalArgumentException | JMSException e) {
             stop();
             throw new ResourceAdapterInternalException("the resource adapter cannot start: " + e.getMessage(), e);

@@ -134,7 +134,7 @@ public class CorduroyXAConnectionFactory extends CorduroyConnectionFactory
      * @return a handle to close when the broker is no longer needed; empty if the URL names a remote broker
      * @throws JMSException if the broker cannot start
      */
-    public Optional<EmbeddedNodes.Handle> openEmbedded() throws JMSException {
+    public Optional<EmbeddedNodes.Handle> shareEmbedded() throws JMSException {
         BrokerUrl url = BrokerUrl.parse(getUrl());
         return url.scheme() == BrokerUrl.Scheme.EMBEDDED
                 ? Optional.of(LinkConnector.openEmbedded(url))

@@ -72,7 +72,7 @@ final class ConfiguredBroker
             }
             url = nonBlank("corduroy.url", configured);
             own = Optional.empty();
-            shared = new CorduroyXAConnectionFactory(url).openEmbedded();
+            shared = new CorduroyXAConnectionFactory(url).shareEmbedded();
         }
     }
 

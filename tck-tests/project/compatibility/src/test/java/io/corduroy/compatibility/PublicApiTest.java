@@ -55,9 +55,6 @@ final class PublicApiTest {
         classes.forEach(each -> each.getMethods()
                 .removeIf(method ->
                         method.getParameters().stream().anyMatch(taken -> PromisedTypes.isInternal(taken.getType()))));
-        // The manual does not show this method of 0.8.0, which returns an internal type.
-        classes.forEach(
-                each -> each.getMethods().removeIf(method -> method.getName().equals("shareEmbedded")));
         List<JApiClass> reachable = reachableOf(classes);
         assertThat(reachable).extracting(JApiClass::getFullyQualifiedName).containsAll(PromisedTypes.named());
         List<JApiClass> broken = reachable.stream()
