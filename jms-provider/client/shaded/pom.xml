@@ -11,7 +11,7 @@
     <artifactId>corduroy-shaded-clients</artifactId>
     <name>Corduroy: shaded clients</name>
     <packaging>pom</packaging>
-    <description>The clients with their own copy of Netty under another package name.</description>
+    <description>The clients with their own copies of Netty and Commons IO under other package names.</description>
 
     <modules>
         <module>jakarta</module>
@@ -68,6 +68,7 @@
                                     <includes>
                                         <include>io.corduroy:*</include>
                                         <include>io.netty:*</include>
+                                        <include>commons-io:commons-io</include>
                                     </includes>
                                 </artifactSet>
                                 <filters>
@@ -87,6 +88,13 @@
                                         </includes>
                                     </filter>
                                     <filter>
+                                        <artifact>commons-io:commons-io</artifact>
+                                        <includes>
+                                            <include>org/apache/commons/io/**</include>
+                                            <include>META-INF/maven/**</include>
+                                        </includes>
+                                    </filter>
+                                    <filter>
                                         <!-- This jar has its own, which cover Netty too. -->
                                         <artifact>io.corduroy:corduroy-client</artifact>
                                         <excludes>
@@ -99,6 +107,10 @@
                                     <relocation>
                                         <pattern>io.netty</pattern>
                                         <shadedPattern>corduroy.bundled.io.netty</shadedPattern>
+                                    </relocation>
+                                    <relocation>
+                                        <pattern>org.apache.commons.io</pattern>
+                                        <shadedPattern>corduroy.bundled.org.apache.commons.io</shadedPattern>
                                     </relocation>
                                 </relocations>
                                 <transformers>

@@ -6,6 +6,7 @@ module io.corduroy.transport {
     requires io.netty.transport;
     requires static io.netty.transport.classes.epoll;
     requires java.net.http;
+    requires org.apache.commons.io;
     requires org.slf4j;
     requires static org.jspecify;
 
@@ -15,6 +16,7 @@ module io.corduroy.transport {
     exports io.corduroy.transport.codec;
     exports io.corduroy.transport.loop;
     exports io.corduroy.transport.secret;
+    exports io.corduroy.transport.text;
     exports io.corduroy.transport.tls;
     exports io.corduroy.transport.web;
 }

@@ -207,7 +207,7 @@ class ReferenceTest {
             {"Characters in a user name", "server.login.Users.MAX_NAME"},
             {"Pending authentications per node", "server.login.PasswordChecks.MAX_WAITING"},
             {"Pending authentications per client host", "server.login.PasswordChecks.MAX_WAITING_OF_HOST"},
-            {"Bytes per line for `message send --lines`", "server.text.TextLines.MAX_LINE_BYTES"},
+            {"Characters per line for `message send --lines`", "server.text.TextLines.MAX_LINE_CHARS"},
             {"Bytes of a BytesMessage shown by `message peek`", "cli.message.MessageBody.MAX_PREVIEW_BYTES"}
         };
         for (String[] limit : fixed) {

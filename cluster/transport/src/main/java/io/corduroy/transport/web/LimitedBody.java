@@ -2,6 +2,7 @@ package io.corduroy.transport.web;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.corduroy.transport.text.TextInput;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.http.HttpResponse;
@@ -56,6 +57,10 @@ final class LimitedBody implements HttpResponse.BodySubscriber<String> {
 
     @Override
     public void onComplete() {
-        text.complete(bytes.toString(UTF_8));
+        try {
+            text.complete(TextInput.decode(bytes.toByteArray(), UTF_8));
+        } catch (IOException e) {
+            onError(e);
+        }
     }
 }

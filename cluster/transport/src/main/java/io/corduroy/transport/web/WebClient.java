@@ -1,21 +1,18 @@
 package io.corduroy.transport.web;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import java.io.ByteArrayInputStream;
+import io.corduroy.transport.tls.PemBlock;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
-import java.security.cert.Certificate;
-import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -39,10 +36,10 @@ public final class WebClient {
     private final Optional<Path> trusted;
     private final long timeoutMs;
 
-    /** The client of the last request, if that succeeded. Each has threads until it is collected. */
+    /** The client of the last successful request. It is reused, because each has threads until it is collected. */
     private volatile @Nullable Kept kept;
 
-    private record Kept(HttpClient client, String trustedPem) {}
+    private record Kept(HttpClient client, List<X509Certificate> authorities) {}
 
     /**
      * Opens nothing yet.
@@ -98,9 +95,9 @@ public final class WebClient {
         builder.header("Accept", "application/json");
         headers.forEach(builder::setHeader);
         HttpRequest request = builder.build();
-        String pem = readTrusted();
+        List<X509Certificate> authorities = readTrusted();
         Kept earlier = kept;
-        if (earlier != null && earlier.trustedPem().equals(pem)) {
+        if (earlier != null && earlier.authorities().equals(authorities)) {
             try {
                 return exchange(earlier.client(), request);
             } catch (IOException e) {
@@ -110,17 +107,17 @@ public final class WebClient {
                 }
             }
         }
-        HttpClient client = newClient(pem);
+        HttpClient client = newClient(authorities);
         Response response = exchange(client, request);
-        kept = new Kept(client, pem);
+        kept = new Kept(client, authorities);
         return response;
     }
 
-    private HttpClient newClient(String pem) throws IOException {
+    private HttpClient newClient(List<X509Certificate> authorities) throws IOException {
         HttpClient.Builder client = HttpClient.newBuilder()
                 .version(HttpClient.Version.HTTP_1_1)
                 .connectTimeout(Duration.ofMillis(timeoutMs));
-        return (trusted.isPresent() ? client.sslContext(trusting(pem)) : client).build();
+        return (trusted.isPresent() ? client.sslContext(trusting(authorities)) : client).build();
     }
 
     private Response exchange(HttpClient client, HttpRequest request) throws IOException {
@@ -152,28 +149,20 @@ public final class WebClient {
         }
     }
 
-    private String readTrusted() throws IOException {
+    private List<X509Certificate> readTrusted() throws IOException {
         try {
-            return trusted.isEmpty()
-                    ? ""
-                    : new String(Files.readAllBytes(trusted.get()), UTF_8)
-                            .replace("\uFEFF", "")
-                            .strip();
-        } catch (IOException e) {
+            return trusted.isEmpty() ? List.of() : List.of(PemBlock.certificates(trusted.get()));
+        } catch (GeneralSecurityException | IOException | IllegalArgumentException e) {
             throw unreadable(e);
         }
     }
 
-    private SSLContext trusting(String pem) throws IOException {
+    private SSLContext trusting(List<X509Certificate> authorities) throws IOException {
         try {
             KeyStore store = KeyStore.getInstance("PKCS12");
             store.load(null, null);
-            for (Certificate each : CertificateFactory.getInstance("X.509")
-                    .generateCertificates(new ByteArrayInputStream(pem.getBytes(UTF_8)))) {
+            for (X509Certificate each : authorities) {
                 store.setCertificateEntry("ca" + store.size(), each);
-            }
-            if (store.size() == 0) {
-                throw new IOException("the file is empty");
             }
             TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
             trust.init(store);

@@ -1,6 +1,7 @@
 package io.corduroy.cli.brokerconfig;
 
 import io.corduroy.server.config.ConfigException;
+import io.corduroy.transport.text.TextInput;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.charset.Charset;
@@ -17,7 +18,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Finds and parses the files of the original. */
+/** Finds and parses the configuration files of the broker that is migrated. */
 final class SourceFiles {
     private static final int MAX_INCLUDES = 1_000;
     private static final int MAX_INCLUDE_DEPTH = 10;
@@ -32,9 +33,12 @@ final class SourceFiles {
             return String.valueOf(path.getFileName());
         }
 
-        String text(Charset otherwise) {
-            byte[] bytes = bytes();
-            return afterByteOrderMark(bytes).orElseGet(() -> new String(bytes, otherwise));
+        String text(Charset unmarked) {
+            try {
+                return TextInput.decode(bytes(), unmarked);
+            } catch (IOException e) {
+                throw new ConfigException("cannot read " + path, e);
+            }
         }
 
         /** Both brokers read these as ISO 8859-1. */
@@ -53,7 +57,7 @@ final class SourceFiles {
 
     final PlaceholderResolver placeholders;
 
-    /** What the report covers. */
+    /** The root item of each parsed file or entry. The report lists all items below them. */
     final List<ConfigItem> roots = new ArrayList<>();
 
     private final Path directory;
@@ -97,7 +101,7 @@ final class SourceFiles {
         }
     }
 
-    /** A new tree for the report. */
+    /** Creates a root item, and adds it to those that the report lists. */
     ConfigItem root(String place, String name) {
         ConfigItem root = new ConfigItem(place, name, placeholders);
         roots.add(root);
@@ -154,13 +158,5 @@ final class SourceFiles {
 
     void missing(ConfigItem reference) {
         reference.unsupported("the file is missing or not local; copy it to " + directory + " and convert again");
-    }
-
-    /** The text, if the bytes start with a byte order mark. */
-    static Optional<String> afterByteOrderMark(byte[] bytes) {
-        return Stream.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE)
-                .filter(charset -> new String(bytes, 0, Math.min(4, bytes.length), charset).startsWith("\uFEFF"))
-                .findFirst()
-                .map(charset -> new String(bytes, charset).substring(1));
     }
 }

@@ -1,9 +1,10 @@
 package io.corduroy.cli.brokerconfig;
 
 import io.corduroy.server.config.ConfigException;
+import io.corduroy.transport.text.TextInput;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.StringReader;
+import java.nio.charset.Charset;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Objects;
@@ -44,12 +45,11 @@ final class XmlReader extends DefaultHandler2 {
             factory.setFeature("http://apache.org/xml/features/nonvalidating/load-external-dtd", false);
             SAXParser parser = factory.newSAXParser();
             parser.setProperty("http://xml.org/sax/properties/declaration-handler", reader);
-            // An editor that changes the encoding writes a byte order mark, and leaves the declaration as it was.
-            parser.parse(
-                    SourceFiles.afterByteOrderMark(bytes)
-                            .map(text -> new InputSource(new StringReader(text)))
-                            .orElseGet(() -> new InputSource(new ByteArrayInputStream(bytes))),
-                    reader);
+            // The byte order mark overrides the declaration, which an editor leaves as it was when it changes the encoding.
+            TextInput text = TextInput.of(new ByteArrayInputStream(bytes));
+            InputSource source = new InputSource(text.bytes());
+            text.charset().map(Charset::name).ifPresent(source::setEncoding);
+            parser.parse(source, reader);
             return reader.open.element().children.get(0);
         } catch (SAXException | IOException | ParserConfigurationException e) {
             String line = e instanceof SAXParseException at ? ":" + at.getLineNumber() : "";

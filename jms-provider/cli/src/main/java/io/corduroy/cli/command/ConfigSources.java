@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.StringJoiner;
 
 /**
  * The command-line sources of a node's configuration.
@@ -47,18 +46,14 @@ public record ConfigSources(
         if (!FileArgument.isStandard(file)) {
             return NodeConfig.read(file);
         }
-        TextLines in = new TextLines(System.in, FileArgument.STANDARD_INPUT);
-        StringJoiner yaml = new StringJoiner("\n");
         try {
-            for (Optional<String> line = in.next(); line.isPresent(); line = in.next()) {
-                yaml.add(line.get());
+            String yaml = TextLines.read(System.in, FileArgument.STANDARD_INPUT);
+            if (yaml.isBlank()) { // the command that feeds the pipe has probably failed
+                throw new ConfigException("--config -: standard input is empty");
             }
+            return NodeConfig.parse(FileArgument.STANDARD_INPUT, yaml);
         } catch (IOException e) {
             throw new ConfigException(String.valueOf(e.getMessage()), e);
         }
-        if (yaml.toString().isBlank()) { // the command that feeds the pipe has probably failed
-            throw new ConfigException("--config -: standard input is empty");
-        }
-        return NodeConfig.parse(FileArgument.STANDARD_INPUT, yaml.toString());
     }
 }

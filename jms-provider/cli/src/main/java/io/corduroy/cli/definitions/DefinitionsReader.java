@@ -79,12 +79,7 @@ public final class DefinitionsReader {
         if (bytes.length > MAX_BYTES) {
             throw new InvalidArgumentException(source + " is larger than " + (MAX_BYTES >> 20) + " MiB; split it");
         }
-        TextLines reader = new TextLines(new ByteArrayInputStream(bytes), source);
-        StringBuilder text = new StringBuilder();
-        for (Optional<String> line = reader.next(); line.isPresent(); line = reader.next()) {
-            text.append(line.get()).append('\n');
-        }
-        return text.toString();
+        return TextLines.read(new ByteArrayInputStream(bytes), source) + '\n';
     }
 
     private Definitions readFile() throws IOException, InvalidArgumentException {

@@ -170,8 +170,8 @@ final class MessageSend extends Action.OnServer {
     }
 
     private void sendLines(Session session, MessageProducer producer, ProgressReporter progress) throws JMSException {
-        TextLines in = new TextLines(System.in, "standard input");
         try {
+            TextLines in = new TextLines(System.in, "standard input");
             for (Optional<String> line = in.next(); line.isPresent(); line = in.next()) {
                 producer.send(withHeaders(session.createTextMessage(line.get())));
                 // Batch while input is waiting; otherwise commit now, so that a slow source is not delayed.

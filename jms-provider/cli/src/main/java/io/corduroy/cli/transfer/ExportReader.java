@@ -11,13 +11,10 @@ import com.fasterxml.jackson.core.StreamReadFeature;
 import io.corduroy.client.CorduroyDestination;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.message.BodyType;
-import java.io.BufferedInputStream;
+import io.corduroy.transport.text.TextInput;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
 import java.nio.charset.CharacterCodingException;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -41,14 +38,8 @@ public final class ExportReader {
 
     /** Reads UTF-8, or UTF-16 with a byte order mark, from a stream that the caller closes. */
     public ExportReader(InputStream bytes) throws IOException {
-        InputStream in = new BufferedInputStream(bytes);
-        in.mark(3);
-        int mark = (in.read() << 8) | in.read();
-        if (mark != 0xEFBB || in.read() != 0xBF) {
-            in.reset();
-        }
-        Charset charset = mark == 0xFFFE || mark == 0xFEFF ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
-        json = JSON.createParser(new InputStreamReader(in, charset.newDecoder()));
+        // Given the bytes, Jackson would replace invalid ones silently, because field names are not canonicalized.
+        json = JSON.createParser(TextInput.of(bytes).reader());
     }
 
     /**

@@ -43,7 +43,7 @@ public final class NodeConfig {
      */
     public static NodeConfig read(Path file) {
         try {
-            return parse(file.toString(), String.join("\n", TextLines.read(file)));
+            return parse(file.toString(), TextLines.read(file));
         } catch (TextLines.InvalidTextException e) {
             throw new ConfigException(String.valueOf(e.getMessage()), e);
         } catch (NoSuchFileException e) {

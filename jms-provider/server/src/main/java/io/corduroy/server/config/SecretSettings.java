@@ -1,9 +1,7 @@
 package io.corduroy.server.config;
 
+import io.corduroy.transport.text.TextInput;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -70,20 +68,16 @@ public final class SecretSettings {
     }
 
     /**
-     * Reads a secret: UTF-8 text of at most 64 KiB, without surrounding white space.
+     * Reads a secret: text of at most 64 KiB, without surrounding white space.
      *
      * @param where what names the file, for messages
      * @throws ConfigException if the file is unreadable or empty; an empty secret would turn a protection off
      */
     public static String read(String path, String where) {
-        try (InputStream in = Files.newInputStream(Path.of(path))) {
-            byte[] bytes = in.readNBytes(MAX_FILE_BYTES + 1);
-            String text = new String(bytes, StandardCharsets.UTF_8)
-                    .replaceFirst("^\\uFEFF", "")
-                    .strip();
-            if (bytes.length > MAX_FILE_BYTES || text.indexOf(0xFFFD) >= 0) {
-                throw new ConfigException(where + ": " + path + " must be UTF-8 text of at most 64 KiB");
-            }
+        try {
+            String text = TextInput.readSecret(Path.of(path), MAX_FILE_BYTES)
+                    .orElseThrow(
+                            () -> new ConfigException(where + ": " + path + " must be UTF-8 text of at most 64 KiB"));
             if (text.isEmpty() || text.equals(MASK)) {
                 throw new ConfigException(where + ": " + path + " contains no secret");
             }

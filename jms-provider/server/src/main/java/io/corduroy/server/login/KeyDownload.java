@@ -74,7 +74,7 @@ final class KeyDownload implements Callable<JWKSet> {
     private static String readToken(Path file) throws IOException {
         String token;
         try {
-            token = String.join("\n", TextLines.read(file)).strip().replaceFirst("^(?i)Bearer +", "");
+            token = TextLines.read(file).strip().replaceFirst("^(?i)Bearer +", "");
         } catch (IOException e) {
             throw new IOException(
                     "cannot read login.oauth.jwks-token-file: " + e.getClass().getSimpleName());

@@ -39,7 +39,7 @@ final class KeyFile implements Callable<JWKSet> {
     @Override
     public JWKSet call() throws IOException {
         try {
-            return parser.parse(JSONObjectUtils.parse(String.join("\n", TextLines.read(file))), file.toString());
+            return parser.parse(JSONObjectUtils.parse(TextLines.read(file)), file.toString());
         } catch (FileSystemException e) {
             throw new IOException("cannot read " + file + ": " + e.getClass().getSimpleName(), e);
         } catch (ParseException | RuntimeException e) {

@@ -66,7 +66,7 @@ public final class Users {
      */
     public static Users read(Path file) throws IOException {
         TreeMap<String, Account> byName = new TreeMap<>();
-        List<String> lines = TextLines.read(file);
+        List<String> lines = TextLines.read(file).lines().toList();
         for (int i = 0; i < lines.size(); i++) {
             String line = lines.get(i).strip();
             if (line.isEmpty() || line.startsWith("#")) {

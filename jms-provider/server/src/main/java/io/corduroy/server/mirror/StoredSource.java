@@ -1,9 +1,10 @@
 package io.corduroy.server.mirror;
 
 import io.corduroy.server.config.SecretSettings;
+import io.corduroy.transport.text.TextInput;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
-import java.io.StringReader;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -36,8 +37,8 @@ public record StoredSource(String url, String user, String password, String pass
     /** Reads a file, if it exists. */
     public static Optional<StoredSource> read(Path file) throws IOException {
         Properties values = new Properties();
-        try {
-            values.load(new StringReader(Files.readString(file).replaceFirst("^\\uFEFF", "")));
+        try (InputStream in = Files.newInputStream(file)) {
+            values.load(TextInput.of(in).reader());
         } catch (NoSuchFileException e) {
             return Optional.empty();
         } catch (CharacterCodingException | IllegalArgumentException e) {

@@ -81,8 +81,19 @@ class SecretsTest {
         Files.writeString(file, "\n");
         assertThatThrownBy(() -> NodeConfig.defaults().withAssignment(assignment))
                 .hasMessageContaining("no secret");
-        Files.write(file, new byte[] {-1, -2});
-        assertThatThrownBy(() -> NodeConfig.defaults().withAssignment(assignment))
-                .hasMessageContaining("UTF-8");
+        for (byte[] binary : List.of(new byte[] {-1, -3}, new byte[] {-1, -2, 'a'}, new byte[] {'a', 0, 'b', 0})) {
+            Files.write(file, binary);
+            assertThatThrownBy(() -> NodeConfig.defaults().withAssignment(assignment))
+                    .hasMessageContaining("UTF-8");
+        }
+    }
+
+    @Test
+    void readsFilesAsWindowsSavesThem(@TempDir Path directory) throws IOException {
+        for (String charset : List.of("UTF-8", "UTF-16LE", "UTF-16BE")) {
+            Path file = Files.write(directory.resolve("secret"), "\uFEFFsé\r\ncret\r\n".getBytes(charset));
+
+            assertThat(SecretSettings.read(file.toString(), "test")).isEqualTo("sé\r\ncret");
+        }
     }
 }

@@ -7,6 +7,7 @@ import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.login.PasswordHash;
 import io.corduroy.server.login.Users;
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -26,8 +27,7 @@ class TextLinesTest {
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
     void byteOrderMarkAndLineEndsAreNotContent(String encoding) throws IOException {
-        assertThat(TextLines.read(file("\uFEFFZoë\r\n\r\nĊ🚀\rlast\n", encoding)))
-                .containsExactly("Zoë", "", "Ċ🚀", "last");
+        assertThat(TextLines.read(file("\uFEFFZoë\r\n\r\nĊ🚀\rlast\n", encoding))).isEqualTo("Zoë\n\nĊ🚀\nlast");
         assertThat(TextLines.read(file("\uFEFF", encoding))).isEmpty();
     }
 
@@ -59,6 +59,20 @@ class TextLinesTest {
         assertThat(lines.ready()).isTrue();
         assertThat(lines.next()).contains("b");
         assertThat(lines.ready()).isFalse();
+    }
+
+    @Test
+    void theLinesBeforeAnInvalidOneAreReturned() throws IOException {
+        String valid = "\uFFFD \uD800\uDC00";
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        bytes.writeBytes((valid + "\n").repeat(5_000).getBytes(StandardCharsets.UTF_8));
+        bytes.writeBytes("é\n".getBytes(StandardCharsets.ISO_8859_1));
+        TextLines lines = new TextLines(new ByteArrayInputStream(bytes.toByteArray()), "test");
+
+        for (int i = 0; i < 5_000; i++) {
+            assertThat(lines.next()).contains(valid);
+        }
+        assertThatThrownBy(lines::next).hasMessageStartingWith("test: line 5001 is not UTF-8");
     }
 
     private Path file(String text, String encoding) throws IOException {

@@ -205,6 +205,15 @@ class DirectionsTest {
             .dependOnClassesThat()
             .resideInAPackage("com.nimbusds..");
 
+    /** An application may bring an old Commons IO, so only the command, which has its own, uses more of it. */
+    @ArchTest
+    static final ArchRule commonsIoOnlyReadsText = noClasses()
+            .that()
+            .resideOutsideOfPackages("io.corduroy.transport.text", "io.corduroy.cli..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("org.apache.commons.io..");
+
     @ArchTest
     static final ArchRule picocliIsTheCommandLines = noClasses()
             .that()

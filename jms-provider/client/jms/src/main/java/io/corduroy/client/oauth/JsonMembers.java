@@ -5,7 +5,7 @@ import java.util.Map;
 
 /** Reads the top-level texts and numbers of a JSON object, which spares applications a JSON library. It does not validate. */
 final class JsonMembers {
-    private static final String DELIMITERS = "{}[]:,\" \t\r\n\uFEFF";
+    private static final String DELIMITERS = "{}[]:,\" \t\r\n";
 
     private final String json;
     private int position;
