@@ -22,12 +22,21 @@ class IsoTimeTest {
     }
 
     @Test
+    void textsHaveAFixedWidth() {
+        assertThat(IsoTime.format(0)).isEqualTo("1970-01-01T00:00:00.000Z");
+        assertThat(IsoTime.format(Long.MIN_VALUE)).isEqualTo("0000-01-01T00:00:00.000Z");
+        assertThat(IsoTime.format(Long.MAX_VALUE)).isEqualTo("9999-12-31T23:59:59.999Z");
+        assertThat(IsoTime.parse("1970-01-01t01:00:00.0019+01")).hasValue(1);
+    }
+
+    @Test
     void refusesImpossibleDatesAndTimesWithoutAZone() {
         assertThat(List.of(
                         "2100-02-29T00:00Z",
                         "2026-04-31T00:00Z",
                         "2026-04-00T00:00Z",
                         "2026-04-01T24:00Z",
+                        "+999999999-04-01T10:00Z",
                         "2026-04-01T10:00"))
                 .allMatch(text -> IsoTime.parse(text).isEmpty());
     }

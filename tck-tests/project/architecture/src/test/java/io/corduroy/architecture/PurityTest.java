@@ -4,6 +4,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
@@ -12,8 +13,10 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import java.time.Instant;
 import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.Test;
 
@@ -37,6 +40,12 @@ class PurityTest {
     private static final DescribedPredicate<JavaClass> HARMLESS =
             DescribedPredicate.describe("free of clocks, threads, locks, files and sockets", PurityTest::isHarmless);
 
+    private static final DescribedPredicate<JavaAccess<?>> JAVA_TIME_CLOCK = DescribedPredicate.describe(
+            "java.time reads the clock or the machine's zone",
+            access -> access.getTarget()
+                    .getFullName()
+                    .matches("java[.]time[.](Clock[.].*|InstantSource[.].*|.*[.](now|systemDefault)[(].*)"));
+
     @ArchTest
     static final ArchRule pureCodeUsesHarmlessClassesOnly =
             classes().that().resideInAnyPackage(PURE).should().onlyDependOnClassesThat(HARMLESS);
@@ -56,7 +65,9 @@ class PurityTest {
             .orShould()
             .callMethod(java.util.UUID.class, "randomUUID")
             .orShould()
-            .callConstructor(java.util.Random.class);
+            .callConstructor(java.util.Random.class)
+            .orShould()
+            .accessTargetWhere(JAVA_TIME_CLOCK);
 
     @ArchTest
     static final ArchRule logEngineStartsNoThread = noClasses()
@@ -76,6 +87,14 @@ class PurityTest {
     void refusesALockAndAThreadWhenItSeesOne() {
         JavaClasses planted = new ClassFileImporter().importClasses(Planted.class);
         ArchRule rule = classes().should().onlyDependOnClassesThat(HARMLESS);
+
+        Assertions.assertThat(rule.evaluate(planted).hasViolation()).isTrue();
+    }
+
+    @Test
+    void refusesTheClockOfJavaTime() {
+        JavaClasses planted = new ClassFileImporter().importClasses(Planted.class);
+        ArchRule rule = noClasses().should().accessTargetWhere(JAVA_TIME_CLOCK);
 
         Assertions.assertThat(rule.evaluate(planted).hasViolation()).isTrue();
     }
@@ -114,6 +133,9 @@ class PurityTest {
                 || in.equals("java.lang.runtime")
                 || in.equals("java.nio")
                 || in.equals("java.nio.charset")
+                || in.equals("java.time")
+                || in.equals("java.time.format")
+                || in.equals("java.time.temporal")
                 || in.equals("java.util.concurrent.atomic")
                 || in.equals("java.util.function")
                 || in.equals("java.util.stream")
@@ -127,5 +149,6 @@ class PurityTest {
     /** What the rule is for. */
     static final class Planted {
         final ReentrantLock lock = new ReentrantLock();
+        final Supplier<Instant> clock = Instant::now;
     }
 }
