@@ -100,9 +100,9 @@ public final class Main implements Runnable {
     }
 
     /** A plain server start skips picocli, so failures are also reported here. */
-    private static int execute(String[] typed) {
+    private static int execute(String[] arguments) {
         try {
-            String[] arguments = Arguments.decoded(typed);
+            Arguments.requireDecoded(arguments);
             return ServerRun.ofPlain(List.of(arguments))
                     .map(server -> server.run(Terminal.out()))
                     .orElseGet(() -> commandLine(arguments)
@@ -111,7 +111,7 @@ public final class Main implements Runnable {
                             .execute(arguments));
         } catch (RuntimeException e) {
             PrintWriter err = Terminal.err();
-            OptionalInt status = statusOf(e, List.of(typed), err);
+            OptionalInt status = statusOf(e, List.of(arguments), err);
             if (status.isEmpty()) {
                 e.printStackTrace(err);
             }

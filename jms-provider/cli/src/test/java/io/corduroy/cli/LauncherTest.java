@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -77,12 +78,17 @@ class LauncherTest {
         assertThat(argumentsOfJava(options, home)).contains("-XX:MaxNewSize=" + mib + "m ");
     }
 
+    @Test
+    void utf8IsSelectedWithoutALocale(@TempDir Path home) throws Exception {
+        assertThat(argumentsOfJava("", home)).contains("LC_ALL=C.UTF-8");
+    }
+
     private static String argumentsOfJava(String options, Path home) throws Exception {
         Path script = Files.copy(Path.of("src/main/launcher/corduroy"), home.resolve("corduroy"));
         Files.createFile(home.resolve("corduroy.jar"));
         Files.createFile(home.resolve("corduroy.jsa"));
         Path java = Files.writeString(
-                Files.createDirectory(home.resolve("bin")).resolve("java"), "#!/bin/sh\necho \"$@\"\n");
+                Files.createDirectory(home.resolve("bin")).resolve("java"), "#!/bin/sh\necho LC_ALL=$LC_ALL \"$@\"\n");
         assertThat(java.toFile().setExecutable(true)).isTrue();
         ProcessBuilder launcher = new ProcessBuilder("sh", script.toString());
         launcher.environment().keySet().retainAll(List.of("PATH"));

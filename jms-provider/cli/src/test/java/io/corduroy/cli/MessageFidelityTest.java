@@ -190,7 +190,7 @@ class MessageFidelityTest {
     void aProcessWithoutALocaleUsesUtf8AndNoticesAFullDevice() throws Exception {
         String script = """
     printf '\\357\\273\\277Zo\\303\\253\\nsecond\\nZo\\353\\nfourth\\n' |
-        "$@" message send plain --lines --type "$(printf '\\303\\251')"
+        "$@" message send plain --lines
     echo "send=$?"
     "$@" message consume plain --wait 10s > /dev/full
     echo "consume=$?"
@@ -204,9 +204,21 @@ class MessageFidelityTest {
                         "sent before it: 2",
                         "send=1",
                         "consume=1",
-                        "\"type\": \"é\"",
                         "\"body\": \"Zoë\"");
         assertThat(stat("plain")).contains("\"messages\": 1,");
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void anArgumentIsRefusedUnlessTheLocaleDecodesIt() throws Exception {
+        String out = inShell("""
+                "$@" message send accented --text x --type "$(printf '\\303\\251')"
+                echo "refused=$?"
+                LC_ALL=C.UTF-8 "$@" message send accented --text x --type "$(printf '\\303\\251')"
+                """);
+
+        assertThat(out).contains("argument 7 cannot be decoded", "LC_ALL=C.UTF-8", "refused=" + ExitCode.USAGE);
+        assertThat(receive("accented").getJMSType()).isEqualTo("é");
     }
 
     @Test
