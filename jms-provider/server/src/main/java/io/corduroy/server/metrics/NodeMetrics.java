@@ -85,7 +85,7 @@ public final class NodeMetrics implements AutoCloseable {
     /** Renders an empty snapshot, so that a missing or incompatible library fails the start and not the first scrape. */
     private static void requirePrometheusRegistry() throws IOException {
         try {
-            PrometheusText.of(NodeSnapshot.of(List.of(), List.of()));
+            PrometheusText.page(NodeSnapshot.of(List.of(), List.of()), line -> {});
         } catch (LinkageError e) {
             throw new IOException(
                     "metrics.http-port requires io.micrometer:micrometer-registry-prometheus 1.13 or later, which cannot be"

@@ -66,9 +66,10 @@ class PrometheusTextTest {
         MetricDefinitions.OF_PARTITION.forEach(metric -> names.add(metric.prometheusName("corduroy_partition_")));
         MetricDefinitions.OF_DESTINATION.forEach(metric -> names.add(metric.prometheusName("corduroy_destination_")));
 
-        String text = PrometheusText.of(NodeSnapshot.of(List.of(partition), List.of()));
+        List<String> lines = new ArrayList<>();
+        PrometheusText.metrics(NodeSnapshot.of(List.of(partition), List.of()), lines::add);
 
-        assertThat(text.lines().filter(line -> !line.startsWith("#")))
+        assertThat(lines.stream().filter(line -> !line.startsWith("#")))
                 .contains(
                         "corduroy_destination_sent_total{partition=\"2\",kind=\"queue\",name=\"a \\\\\\\\n$1}\"} 12345678901")
                 .allMatch(line -> line.matches(".* -?\\d+"))
