@@ -3,7 +3,6 @@ package io.corduroy.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.corduroy.cli.command.Directories;
 import io.corduroy.cli.command.ExitCode;
 import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.harness.Await;
@@ -21,6 +20,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
+import org.apache.commons.io.file.PathUtils;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -166,7 +166,7 @@ class ClusterAtRestTest {
         List<Node> newcomers = new ArrayList<>();
         for (int node = 2; node <= COUNT; node++) {
             nodes.stop(node);
-            Directories.delete(cluster.data(node));
+            PathUtils.deleteDirectory(cluster.data(node));
             newcomers.add(nodes.start(node));
         }
         join(3);
@@ -267,7 +267,7 @@ class ClusterAtRestTest {
             old.createProducer().send(old.createQueue("gone"), "hello");
             nodes.stop(1);
             assertThat(run("server", "mark-restored", "--data", data).err()).contains("cluster recover");
-            Directories.delete(cluster.data(1).resolve("partition-2"));
+            PathUtils.deleteDirectory(cluster.data(1).resolve("partition-2"));
             assertThat(run("cluster", "recover", "--data", data, "--yes").status())
                     .isZero();
             nodes.start(1);

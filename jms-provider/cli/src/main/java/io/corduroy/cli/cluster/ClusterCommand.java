@@ -2,12 +2,12 @@ package io.corduroy.cli.cluster;
 
 import io.corduroy.cli.command.Action;
 import io.corduroy.cli.command.CommandGroup;
-import io.corduroy.cli.command.Directories;
 import io.corduroy.cli.command.ExitCode;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.apache.commons.io.file.PathUtils;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -66,7 +66,7 @@ public final class ClusterCommand extends CommandGroup {
                 return new ClusterDemo(servers, out).run(seconds, kills) ? ExitCode.OK : ExitCode.FAILED;
             } finally {
                 if (directory.isEmpty()) {
-                    Directories.delete(place);
+                    PathUtils.deleteDirectory(place);
                 }
             }
         }

@@ -1,7 +1,6 @@
 package io.corduroy.cli.server;
 
 import io.corduroy.cli.command.CommandFailure;
-import io.corduroy.cli.command.Directories;
 import io.corduroy.cli.command.ExitCode;
 import io.corduroy.cli.command.Subcommand;
 import java.io.IOException;
@@ -13,6 +12,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.concurrent.Callable;
+import org.apache.commons.io.file.PathUtils;
 import picocli.CommandLine.Command;
 
 /** {@code corduroy server archive}: writes a class data sharing archive for the current JVM. */
@@ -43,7 +43,7 @@ final class ServerArchive extends Subcommand implements Callable<Integer> {
             // Atomically, so that a starting server sees either the old file or the new one.
             Files.move(made, archive, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } finally {
-            Directories.delete(work);
+            PathUtils.deleteDirectory(work);
         }
         PrintWriter out = spec.commandLine().getOut();
         out.println(archive);
