@@ -199,12 +199,7 @@ class MessageFidelityTest {
         String out = inShell(script);
 
         assertThat(out)
-                .contains(
-                        "line 3 is not UTF-8",
-                        "sent before it: 2",
-                        "send=1",
-                        "consume=1",
-                        "\"body\": \"Zoë\"");
+                .contains("line 3 is not UTF-8", "sent before it: 2", "send=1", "consume=1", "\"body\": \"Zoë\"");
         assertThat(stat("plain")).contains("\"messages\": 1,");
     }
 

@@ -11,9 +11,11 @@ import java.util.OptionalLong;
 /** ISO 8601 times of the years 0 to 9999 with a zone offset. */
 public final class IsoTime {
     private static final long FIRST_MS = Instant.parse("0000-01-01T00:00:00Z").toEpochMilli();
-    private static final long LAST_MS = Instant.parse("9999-12-31T23:59:59.999Z").toEpochMilli();
-    private static final DateTimeFormatter FORMAT =
-            DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSX", Locale.ROOT).withZone(ZoneOffset.UTC);
+    private static final long LAST_MS =
+            Instant.parse("9999-12-31T23:59:59.999Z").toEpochMilli();
+    private static final DateTimeFormatter FORMAT = DateTimeFormatter.ofPattern(
+                    "uuuu-MM-dd'T'HH:mm:ss.SSSX", Locale.ROOT)
+            .withZone(ZoneOffset.UTC);
 
     private IsoTime() {}
 

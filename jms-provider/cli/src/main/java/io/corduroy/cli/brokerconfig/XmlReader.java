@@ -45,7 +45,8 @@ final class XmlReader extends DefaultHandler2 {
             factory.setFeature("http://apache.org/xml/features/nonvalidating/load-external-dtd", false);
             SAXParser parser = factory.newSAXParser();
             parser.setProperty("http://xml.org/sax/properties/declaration-handler", reader);
-            // The byte order mark overrides the declaration, which an editor leaves as it was when it changes the encoding.
+            // The byte order mark overrides the declaration, which an editor leaves as it was when it changes the
+            // encoding.
             TextInput text = TextInput.of(new ByteArrayInputStream(bytes));
             InputSource source = new InputSource(text.bytes());
             text.charset().map(Charset::name).ifPresent(source::setEncoding);

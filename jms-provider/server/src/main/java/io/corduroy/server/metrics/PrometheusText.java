@@ -87,7 +87,8 @@ final class PrometheusText {
         write(family.prefix(), family.metrics(), family.members().apply(node), lines);
     }
 
-    private static <S> void write(String prefix, List<Metric<S>> metrics, Map<Tags, S> members, Consumer<String> lines) {
+    private static <S> void write(
+            String prefix, List<Metric<S>> metrics, Map<Tags, S> members, Consumer<String> lines) {
         if (members.isEmpty()) {
             return;
         }

@@ -27,7 +27,8 @@ class TextLinesTest {
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
     void byteOrderMarkAndLineEndsAreNotContent(String encoding) throws IOException {
-        assertThat(TextLines.read(file("\uFEFFZoë\r\n\r\nĊ🚀\rlast\n", encoding))).isEqualTo("Zoë\n\nĊ🚀\nlast");
+        assertThat(TextLines.read(file("\uFEFFZoë\r\n\r\nĊ🚀\rlast\n", encoding)))
+                .isEqualTo("Zoë\n\nĊ🚀\nlast");
         assertThat(TextLines.read(file("\uFEFF", encoding))).isEmpty();
     }
 
