@@ -1,12 +1,15 @@
 package io.corduroy.transport.web;
 
+import io.corduroy.transport.text.TextInput;
 import io.corduroy.transport.tls.PemBlock;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
@@ -20,6 +23,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
@@ -122,14 +126,12 @@ public final class WebClient {
 
     private Response exchange(HttpClient client, HttpRequest request) throws IOException {
         // sendAsync would complete in the common pool, which the application may have blocked.
-        FutureTask<HttpResponse<String>> pending =
-                new FutureTask<>(() -> client.send(request, head -> new LimitedBody(MAX_BODY_BYTES)));
+        FutureTask<Response> pending = new FutureTask<>(() -> receive(client, request));
         Thread sender = new Thread(pending, "corduroy-web-request");
         sender.setDaemon(true);
         sender.start();
         try {
-            HttpResponse<String> response = pending.get(timeoutMs, TimeUnit.MILLISECONDS);
-            return new Response(response.statusCode(), response.body());
+            return pending.get(timeoutMs, TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
             throw new IOException("the request to " + request.uri() + " failed: " + e.getCause(), e);
         } catch (TimeoutException e) {
@@ -140,6 +142,19 @@ public final class WebClient {
         } finally {
             pending.cancel(true);
         }
+    }
+
+    private static Response receive(HttpClient client, HttpRequest request) throws IOException, InterruptedException {
+        ByteArrayOutputStream body = new ByteArrayOutputStream();
+        Consumer<byte[]> collect = part -> {
+            if (part.length > MAX_BODY_BYTES - body.size()) { // the exception ends the exchange
+                throw new IllegalStateException("the response has more than " + MAX_BODY_BYTES + " bytes");
+            }
+            body.writeBytes(part);
+        };
+        HttpResponse<Void> response =
+                client.send(request, HttpResponse.BodyHandlers.ofByteArrayConsumer(part -> part.ifPresent(collect)));
+        return new Response(response.statusCode(), TextInput.decode(body.toByteArray(), StandardCharsets.UTF_8));
     }
 
     /** Throws if the file of CAs cannot be used. */
