@@ -66,6 +66,12 @@ public record AdminRequest(AdminVerb verb, Map<String, String> arguments) {
         return settings;
     }
 
+    /** Whether it sets the number of partitions or their layout. */
+    public boolean namesLayout() {
+        return arguments.containsKey(DestinationSetting.PARTITIONS.key())
+                || arguments.containsKey(DestinationSetting.LAYOUT.key());
+    }
+
     /** The arguments for a log, with secrets masked. */
     public String describeArguments() {
         Map<String, String> shown = new LinkedHashMap<>(arguments);

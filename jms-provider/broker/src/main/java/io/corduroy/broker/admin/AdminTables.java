@@ -62,7 +62,7 @@ public final class AdminTables {
         cells.put(AdminColumn.KIND, kind(destination.name().kind()));
         cells.put(AdminColumn.PARTITION, destination.isOnlyLayoutOn(partition) ? "" : Integer.toString(partition));
         cells.put(AdminColumn.MESSAGES, text(destination.scheduledCount() + totals.messages));
-        cells.put(AdminColumn.BYTES, destination.hasCountedBytes() ? text(destination.waitingBytes()) : "");
+        cells.put(AdminColumn.BYTES, destination.hasCountedBytes() ? Long.toString(destination.waitingBytes()) : "");
         cells.put(AdminColumn.IN_FLIGHT, text(totals.inFlight));
         cells.put(AdminColumn.DELAYED, text(destination.scheduledCount() + totals.delayed));
         cells.put(AdminColumn.CONSUMERS, text(totals.consumers));

@@ -1,5 +1,6 @@
 package io.corduroy.server.admin;
 
+import io.corduroy.client.engine.Nothing;
 import io.corduroy.broker.port.Forwarder;
 import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.client.engine.ClientEngine;
@@ -147,10 +148,11 @@ public final class InternalClients implements Forwarder {
 
     @Override
     public void forward(DestinationName outbox, DestinationName target, Consumer<Optional<String>> whenEnded) {
-        onLoop(ending(whenEnded), () -> {
+        Completion<Nothing> ended = ending(whenEnded);
+onLoop(ended, () -> {
             InternalClient client = newClient();
             OutboxTransfer transfer =
-                    new OutboxTransfer(client.engine, outbox, target, after(client::end, ending(whenEnded)));
+                    new OutboxTransfer(client.engine, outbox, target, ended.precededBy(client::end));
             client.consume(transfer::onDelivery, transfer::fail);
             client.whenOpen(Completion.of(open -> transfer.start(), transfer::fail));
         });
@@ -214,7 +216,7 @@ public final class InternalClients implements Forwarder {
     public void runAlone(AdminRequest request, Completion<List<Map<String, String>>> completion) {
         onLoop(completion, () -> {
             InternalClient client = newClient();
-            Completion<List<Map<String, String>>> closing = after(client::end, completion);
+            Completion<List<Map<String, String>>> closing = completion.precededBy(client::end);
             client.whenOpen(closing.after(open -> new AdminOperation(client.engine, closing)
                     .withTimer(loop::schedule)
                     .execute(request)));
@@ -249,7 +251,7 @@ public final class InternalClients implements Forwarder {
         onLoop(completion, () -> {
             Shared used = shared(purpose);
             used.references++;
-            Completion<T> releasing = after(used::release, completion);
+            Completion<T> releasing = completion.precededBy(used::release);
             used.client.whenOpen(releasing.after(open -> start.accept(used.client.engine, releasing)));
         });
     }
@@ -302,7 +304,7 @@ public final class InternalClients implements Forwarder {
             int target, String name, Map<String, String> arguments, Completion<List<Map<String, String>>> completion) {
         onLoop(completion, () -> {
             InternalClient client = newClient(target, Inspection.mark("node " + target));
-            Completion<List<Map<String, String>>> closing = after(client::end, completion);
+            Completion<List<Map<String, String>>> closing = completion.precededBy(client::end);
             client.whenOpen(closing.after(open -> client.engine.admin(0, name, arguments, closing)));
         });
     }
@@ -324,15 +326,5 @@ public final class InternalClients implements Forwarder {
                 value -> whenEnded.accept(Optional.empty()), failure -> whenEnded.accept(Optional.of(failure.text())));
     }
 
-    private static <T> Completion<T> after(Runnable first, Completion<T> completion) {
-        return Completion.of(
-                value -> {
-                    first.run();
-                    completion.onDone(value);
-                },
-                failure -> {
-                    first.run();
-                    completion.onFailed(failure);
-                });
-    }
+    
 }

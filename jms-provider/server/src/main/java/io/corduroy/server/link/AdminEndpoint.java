@@ -68,7 +68,7 @@ public interface AdminEndpoint {
         };
     }
 
-    /** Carries out a request about the cluster. Any other fails, and the client repeats it or asks the partitions. */
+    /** Carries out a request about the cluster. Any other fails, because this node is not ready for it. */
     static void askCluster(
             LinkContext.ClusterAcceptor cluster,
             AdminRequest request,

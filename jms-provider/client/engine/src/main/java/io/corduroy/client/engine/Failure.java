@@ -65,7 +65,8 @@ public record Failure(Kind kind, ErrorCode code, String text, ErrorCode cause) {
         return kind == Kind.REFUSED && code == ErrorCode.INTERNAL ? outcomeUnknown(text) : this;
     }
 
-    static Failure outcomeUnknown(String text) {
+    /** The request may or may not have taken effect. */
+    public static Failure outcomeUnknown(String text) {
         return new Failure(Kind.OUTCOME_UNKNOWN, ErrorCode.INTERNAL, text);
     }
 

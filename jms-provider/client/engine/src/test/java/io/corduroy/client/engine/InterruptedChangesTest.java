@@ -2,7 +2,7 @@ package io.corduroy.client.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.corduroy.client.engine.admin.AdminClient;
+
 import io.corduroy.client.engine.admin.AdminOperation;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;

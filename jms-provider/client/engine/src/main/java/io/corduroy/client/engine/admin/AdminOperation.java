@@ -38,7 +38,7 @@ public final class AdminOperation {
         void schedule(long delayMs, Runnable task);
     }
 
-    /** An operation that has not started. Only a server's own client can carry out changes. */
+    /** An operation that has not started. The engine is one of the node's own clients. */
     public AdminOperation(ClientEngine engine, Completion<List<Map<String, String>>> completion) {
         this.engine = engine;
         this.completion = completion;
@@ -57,8 +57,7 @@ public final class AdminOperation {
     public static boolean needsOwnClient(AdminRequest request) {
         return switch (request.verb()) {
             case QUEUE_ALTER, TOPIC_ALTER ->
-                request.arguments().containsKey(DestinationSetting.PARTITIONS.key())
-                        || request.arguments().containsKey(DestinationSetting.LAYOUT.key());
+                request.namesLayout();
             case QUEUE_DELETE, TOPIC_DELETE -> !request.flag(AdminArgument.FORCE);
             default -> false;
         };
@@ -68,7 +67,6 @@ public final class AdminOperation {
     public void execute(AdminRequest request) {
         AdminVerb verb = request.verb();
         switch (verb.route()) {
-            // Without the service, the partitions respond or say why they cannot.
             case EACH_LOG, SERVICE -> steps.askAll(verb, request.arguments(), completion::onDone);
             case MERGED_LIST ->
                 steps.askAll(verb, request.arguments(), rows -> steps.finish(ListRows.merge(request, rows)));

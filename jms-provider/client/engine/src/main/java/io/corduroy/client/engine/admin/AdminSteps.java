@@ -1,5 +1,6 @@
 package io.corduroy.client.engine.admin;
 
+import io.corduroy.client.engine.AdminClient;
 import io.corduroy.client.engine.ClientEngine;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
@@ -27,10 +28,7 @@ record AdminSteps(ClientEngine engine, Completion<List<Map<String, String>>> com
             AdminVerb.TOPIC_STAT,
             AdminVerb.SUBSCRIPTION_STAT,
             AdminVerb.SUBSCRIPTION_LIST);
-    private static final Set<AdminVerb> REMOVALS =
-            Set.of(AdminVerb.MESSAGE_PURGE, AdminVerb.MESSAGE_MOVE, AdminVerb.MESSAGE_RETRY, AdminVerb.MESSAGE_DELIVER);
-    private static final String REPEATABLE =
-            "the command may be partly done and can be repeated, but a limit then counts from zero";
+    
 
     static Map<String, String> named(DestinationName name) {
         return Map.of(AdminArgument.NAME.key(), name.name());
@@ -76,20 +74,11 @@ record AdminSteps(ClientEngine engine, Completion<List<Map<String, String>>> com
     AdminSteps removing(AdminRequest request) {
         return new AdminSteps(
                         engine,
-                        Completion.of(this::finish, failure -> completion.onFailed(interrupted(request, failure))))
+                        Completion.of(this::finish, failure -> completion.onFailed(AdminClient.interrupted(request, failure))))
                 .changing();
     }
 
-    /** Says what an unknown outcome means if the request is a purge, move or retry. */
-    static Failure interrupted(AdminRequest request, Failure cause) {
-        if (cause.kind() == Failure.Kind.REFUSED
-                || !REMOVALS.contains(request.verb())
-                || request.flag(AdminArgument.DRY_RUN)
-                || cause.text().contains(REPEATABLE)) {
-            return cause;
-        }
-        return new Failure(cause.kind(), cause.code(), cause.text() + "; " + REPEATABLE, cause.cause());
-    }
+    
 
     private static final class Changes implements Completion<List<Map<String, String>>> {
         private final Completion<List<Map<String, String>>> completion;
@@ -120,9 +109,7 @@ record AdminSteps(ClientEngine engine, Completion<List<Map<String, String>>> com
                 : cause;
     }
 
-    static Failure unknown(String text) {
-        return new Failure(Failure.Kind.OUTCOME_UNKNOWN, ErrorCode.INTERNAL, text);
-    }
+    
 
     /** Collects the rows of all partitions. */
     void askAll(AdminVerb verb, Map<String, String> arguments, Consumer<List<Map<String, String>>> then) {

@@ -169,7 +169,7 @@ final class AtomicAttempt {
     void decideCounted(UnaryOperator<List<Map<String, String>>> merge) {
         decide(rows -> {
             if (rows.stream().anyMatch(row -> row.containsKey(OperationCall.REPEATED))) {
-                fail(AdminSteps.unknown(
+                fail(Failure.outcomeUnknown(
                         "the operation is complete, but a step was repeated, so the number of messages is unknown"));
             } else {
                 order.steps().finish(merge.apply(rows));
@@ -188,7 +188,7 @@ final class AtomicAttempt {
                         steps().completion().onFailed(failure);
                     } else {
                         // The steps must stay prepared: only the home knows whether it has decided.
-                        fail(AdminSteps.unknown(
+                        fail(Failure.outcomeUnknown(
                                 failure.text() + "; the operation takes effect on all partitions or on none"));
                     }
                 }));

@@ -1,5 +1,6 @@
 package io.corduroy.client.engine.admin;
 
+import io.corduroy.client.engine.Failure;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.admin.AtomicAttempt.Step;
 import io.corduroy.protocol.AdminArgument;
@@ -130,7 +131,7 @@ record AtomicChanges(AtomicAttempt attempt, AdminRequest request, AdminOperation
                         then.accept(opened);
                     } else { // starts another attempt
                         steps.completion()
-                                .onFailed(AdminSteps.unknown(stream.name() + " lacks a partition; try again"));
+                                .onFailed(Failure.outcomeUnknown(stream.name() + " lacks a partition; try again"));
                     }
                 }));
     }

@@ -1,5 +1,6 @@
 package io.corduroy.client.engine.admin;
 
+import io.corduroy.client.engine.AdminClient;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminColumn;
@@ -100,7 +101,7 @@ final class DeadLetterRetry {
                     } else {
                         boolean moved = !dryRun && PartitionedRows.sum(result, AdminColumn.AFFECTED) > 0;
                         completion.onFailed(
-                                AdminSteps.interrupted(request, moved ? AdminSteps.partlyDone(failure) : failure));
+                                AdminClient.interrupted(request, moved ? AdminSteps.partlyDone(failure) : failure));
                     }
                 }));
         if (dryRun) {

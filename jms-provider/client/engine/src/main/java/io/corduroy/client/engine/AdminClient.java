@@ -1,19 +1,24 @@
-package io.corduroy.client.engine.admin;
+package io.corduroy.client.engine;
 
-import io.corduroy.client.engine.ClientEngine;
-import io.corduroy.client.engine.Completion;
-import io.corduroy.client.engine.Failure;
 import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.InvalidArgumentException;
+import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
-/** Sends an administrative request to the server's administration service. The client itself reads only what that cannot give it. */
+/** Sends an administrative request to the server's administration service, which carries it out on the partitions. */
 public final class AdminClient {
+    private static final Set<AdminVerb> REMOVALS =
+            Set.of(AdminVerb.MESSAGE_PURGE, AdminVerb.MESSAGE_MOVE, AdminVerb.MESSAGE_RETRY, AdminVerb.MESSAGE_DELIVER);
+    private static final String REPEATABLE =
+            "the command may be partly done and can be repeated, but a limit then counts from zero";
+
     private AdminClient() {}
 
     /** Carries out a request. It is not repeated if the connection is lost. */
@@ -37,21 +42,26 @@ public final class AdminClient {
         }
     }
 
+    /** If a purge, move or retry has an unknown outcome, adds to the error that it may be partly done. */
+    public static Failure interrupted(AdminRequest request, Failure cause) {
+        if (cause.kind() == Failure.Kind.REFUSED
+                || !REMOVALS.contains(request.verb())
+                || request.flag(AdminArgument.DRY_RUN)
+                || cause.text().contains(REPEATABLE)) {
+            return cause;
+        }
+        return new Failure(cause.kind(), cause.code(), cause.text() + "; " + REPEATABLE, cause.cause());
+    }
+
     /** The service reports an unknown outcome as {@link ErrorCode#NOT_LEADER}. */
     private static Failure ofService(Failure failure) {
-        return failure.code() == ErrorCode.NOT_LEADER ? AdminSteps.unknown(failure.text()) : failure;
+        return failure.code() == ErrorCode.NOT_LEADER ? Failure.outcomeUnknown(failure.text()) : failure;
     }
 
     private static void whenConnected(
             ClientEngine engine, AdminRequest request, Completion<List<Map<String, String>>> completion) {
-
-        // The "clients" column of node.stat includes the caller, which therefore attaches to the partitions itself.
-        if (engine.isConnected() && request.verb() != AdminVerb.NODE_STAT) {
-            askService(engine, request, completion);
-        } else if (engine.isConnected()) {
-            new AdminOperation(engine, completion).execute(request);
-        } else {
-            // Only requests to a partition wait for a reconnect.
+        if (!engine.isConnected()) {
+            // A request to the service would fail at once. One to a partition waits for the reconnect, so send that first.
             int partition = request.verb()
                     .destinationArgument()
                     .map(request::required)
@@ -62,7 +72,27 @@ public final class AdminClient {
                     AdminVerb.TOPIC_LIST.key(), // needs no right
                     Map.of(AdminArgument.LIMIT.key(), "1"),
                     completion.after(rows -> whenConnected(engine, request, completion)));
+        } else if (request.verb() == AdminVerb.NODE_STAT) {
+            statEach(engine, engine.partitions().iterator(), new ArrayList<>(), completion);
+        } else {
+            askService(engine, request, completion);
         }
+    }
+
+    /** The column "clients" of {@code node.stat} includes the caller, so the caller attaches to each partition and asks it. */
+    private static void statEach(
+            ClientEngine engine,
+            Iterator<Integer> partitions,
+            List<Map<String, String>> rows,
+            Completion<List<Map<String, String>>> completion) {
+        if (!partitions.hasNext()) {
+            completion.onDone(rows);
+            return;
+        }
+        engine.admin(partitions.next(), AdminVerb.NODE_STAT.key(), Map.of(), completion.after(more -> {
+            rows.addAll(more);
+            statEach(engine, partitions, rows, completion);
+        }));
     }
 
     private static void askService(
@@ -74,29 +104,12 @@ public final class AdminClient {
                 Completion.of(
                         rows -> {
                             if (request.verb() == AdminVerb.QUEUE_CREATE
-                                    || (request.verb() == AdminVerb.QUEUE_ALTER
-                                            && AdminOperation.needsOwnClient(request))) {
+                                    || (request.verb() == AdminVerb.QUEUE_ALTER && request.namesLayout())) {
                                 engine.invalidateDestination(new DestinationName(
                                         DestinationName.Kind.QUEUE, request.required(AdminArgument.NAME)));
                             }
                             completion.onDone(rows);
                         },
-                        failure -> {
-                            boolean ofClients =
-                                    request.verb().isOfConnections() || request.verb() == AdminVerb.CONSUMER_LIST;
-                            if (ofClients && failure.code() == ErrorCode.MESSAGE_TOO_LARGE) {
-                                completion.onFailed(Failure.refused(
-                                        failure.code(), "the list is too long; set a limit or a filter"));
-                                return;
-                            }
-                            // A list does not fit into one frame, or the node does not run the service yet.
-                            boolean isUnserved = failure.code() == ErrorCode.MESSAGE_TOO_LARGE
-                                    || failure.code() == ErrorCode.UNSUPPORTED_VERSION;
-                            if (isUnserved && request.verb().isReadOnly()) {
-                                new AdminOperation(engine, completion).execute(request);
-                            } else {
-                                completion.onFailed(ofService(AdminSteps.interrupted(request, failure)));
-                            }
-                        }));
+                        failure -> completion.onFailed(ofService(interrupted(request, failure)))));
     }
 }
