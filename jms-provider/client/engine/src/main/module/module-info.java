@@ -4,7 +4,6 @@ module io.corduroy.client.engine {
     requires static org.jspecify;
 
     exports io.corduroy.client.engine;
-    exports io.corduroy.client.engine.admin;
     exports io.corduroy.client.engine.routing;
     exports io.corduroy.client.engine.xa;
 }

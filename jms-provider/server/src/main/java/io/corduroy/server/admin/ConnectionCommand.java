@@ -3,7 +3,7 @@ package io.corduroy.server.admin;
 import io.corduroy.broker.access.LoginTable;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
-import io.corduroy.client.engine.admin.ListRows;
+import io.corduroy.server.operation.ListRows;
 import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminRequest;

@@ -3,7 +3,7 @@ package io.corduroy.server.admin;
 import io.corduroy.client.engine.ClientEngine;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
-import io.corduroy.client.engine.admin.AdminOperation;
+import io.corduroy.server.operation.AdminOperation;
 import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminRequest;

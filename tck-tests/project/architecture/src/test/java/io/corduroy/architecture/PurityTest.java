@@ -30,7 +30,8 @@ class PurityTest {
         "io.corduroy.replication..",
         "io.corduroy.metadata..",
         "io.corduroy.broker..",
-        "io.corduroy.client.engine.."
+        "io.corduroy.client.engine..",
+"io.corduroy.server.operation"
     };
 
     private static final DescribedPredicate<JavaClass> HARMLESS =

@@ -75,18 +75,18 @@ public final class BrokerTwin extends RecordingOutbox implements ClientFrame.Han
         final List<Stored> acknowledged = new ArrayList<>();
     }
 
-    final ClientEngine engine;
-    long nowMs = 1_000;
+    public final ClientEngine engine;
+    public long nowMs = 1_000;
 
     /** The response to an administrative request. */
-    Function<ClientFrame.Admin, List<Map<String, String>>> adminRows =
+    public Function<ClientFrame.Admin, List<Map<String, String>>> adminRows =
             command -> List.of(Map.of("verb", command.verb()));
 
     // The network
     private @Nullable Consumer<ServerFrame> responses;
     final List<ClientFrame> received = new ArrayList<>();
     Predicate<ClientFrame> cutBefore = frame -> false;
-    Predicate<ClientFrame> cutAfter = frame -> false;
+    public Predicate<ClientFrame> cutAfter = frame -> false;
 
     /** The frames that get no response. */
     Predicate<ClientFrame> ignores = frame -> false;
@@ -153,7 +153,7 @@ public final class BrokerTwin extends RecordingOutbox implements ClientFrame.Han
     }
 
     /** Runs the network until nothing is under way; time passes as far as the engine waits for it, up to a bound. */
-    void run() {
+    public void run() {
         for (int step = 0; step < 100_000; step++) {
             engine.onTurnEnd();
             if (!toBroker.isEmpty()) {

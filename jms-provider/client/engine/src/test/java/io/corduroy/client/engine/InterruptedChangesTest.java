@@ -3,7 +3,7 @@ package io.corduroy.client.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 
-import io.corduroy.client.engine.admin.AdminOperation;
+
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.ErrorCode;
@@ -51,34 +51,7 @@ class InterruptedChangesTest extends EngineFixture {
         assertPartlyDone();
     }
 
-    @ParameterizedTest
-    @EnumSource(names = {"MESSAGE_PURGE", "MESSAGE_MOVE"})
-    void aRemovalWhosePartitionFailsOverMayBePartlyDone(AdminVerb verb) {
-        loseResponseTo(verb);
-
-        new AdminOperation(engine, outcome).execute(new AdminRequest(verb, argumentsOf(verb)));
-
-        assertPartlyDone();
-    }
-
-    /** After a failover, only the decision finds out that a widening may have overtaken the alteration. */
-    @Test
-    void aStreamWithOnePartitionIsAlteredByADecision() {
-        List<String> verbs = new ArrayList<>();
-
-        broker.adminRows = command -> {
-            verbs.add(command.verb());
-            return List.of(Map.of("stream", "true", "partitions", "1"));
-        };
-        open();
-
-        new AdminOperation(engine, outcome)
-                .execute(new AdminRequest(AdminVerb.TOPIC_ALTER, Map.of("name", "events", "compact", "true")));
-        broker.run();
-
-        assertThat(outcome.isDone()).isTrue();
-        assertThat(verbs).endsWith(AdminVerb.TOPIC_ALTER.key(), OperationCall.DECIDE.key());
-    }
+    
 
     @Test
     void aRepeatedUnsubscribeThatFindsNothingHasSucceeded() {

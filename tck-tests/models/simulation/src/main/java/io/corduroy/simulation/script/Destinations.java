@@ -1,6 +1,6 @@
 package io.corduroy.simulation.script;
 
-import io.corduroy.client.engine.admin.AdminOperation;
+import io.corduroy.server.operation.AdminOperation;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;

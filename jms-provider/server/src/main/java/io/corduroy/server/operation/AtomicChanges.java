@@ -1,8 +1,8 @@
-package io.corduroy.client.engine.admin;
+package io.corduroy.server.operation;
 
 import io.corduroy.client.engine.Failure;
 import io.corduroy.client.engine.Completion;
-import io.corduroy.client.engine.admin.AtomicAttempt.Step;
+import io.corduroy.server.operation.AtomicAttempt.Step;
 import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminRequest;

@@ -1,4 +1,4 @@
-package io.corduroy.client.engine.admin;
+package io.corduroy.server.operation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.corduroy.client.engine.admin;
+package io.corduroy.server.operation;
 
 import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminColumn;
