@@ -6,6 +6,7 @@ import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.SubscriptionSpec;
+import io.corduroy.protocol.VerbSpec;
 import io.corduroy.protocol.frame.ServerFrame;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +46,8 @@ class AdministrationTest {
                 .containsEntry("max-deliveries", "3")
                 .containsEntry("redelivery-delay", "5s")
                 .containsEntry("dead-letter-queue", "DLQ");
-        assertThat(queueStat("orders").keySet()).containsExactlyElementsOf(AdminVerb.QUEUE_STAT.columns());
+        assertThat(queueStat("orders").keySet())
+                .containsExactlyElementsOf(VerbSpec.of(AdminVerb.QUEUE_STAT).columns());
     }
 
     @Test

@@ -16,6 +16,7 @@ import io.corduroy.harness.WebSocketClient;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.InvalidArgumentException;
+import io.corduroy.protocol.VerbSpec;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.mirror.MirrorRequest;
 import io.corduroy.server.mirror.SourceLink;
@@ -179,7 +180,7 @@ class AuthorizationMatrixTest {
                         .filter(pair -> !pair.isEmpty())
                         .map(pair -> pair.split("=", 2))
                         .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]));
-                rows.add(new Row(AdminVerb.named(cells[0]).parse(arguments), cells[1]));
+                rows.add(new Row(AdminRequest.parse(cells[0], arguments), cells[1]));
             }
         }
         return rows;
@@ -280,7 +281,7 @@ class AuthorizationMatrixTest {
     private static String words(AdminRequest request) {
         StringBuilder words = new StringBuilder(request.verb().key().replace('.', ' '));
         Map<String, String> options = new HashMap<>(request.arguments());
-        request.verb().required().forEach(argument -> words.append(' ').append(options.remove(argument.key())));
+        request.spec().required().forEach(argument -> words.append(' ').append(options.remove(argument.key())));
         options.forEach(
                 (key, value) -> words.append(" --").append(key).append('=').append(value));
         return words.toString();
@@ -756,9 +757,9 @@ class AuthorizationMatrixTest {
                     "queue create " + name, "topic create " + name, "subscription create " + name + " " + name);
         }
         for (AdminVerb verb : List.of(AdminVerb.QUEUE_LIST, AdminVerb.TOPIC_LIST, AdminVerb.SUBSCRIPTION_LIST)) {
-            AdminRequest list = verb.parse(Map.of("limit", "1"));
+            AdminRequest list = AdminRequest.parse(verb, Map.of("limit", "1"));
             assertThat(((AdminConnection) connection("elsewhere")).administer(verb, list.arguments()))
-                    .map(row -> row.get(verb.columns().get(0)))
+                    .map(row -> row.get(VerbSpec.of(verb).columns().get(0)))
                     .containsExactly("other.z");
             for (String user : List.of("nothing", "monitor")) {
                 assertThat(((ServerFrame.Rows)

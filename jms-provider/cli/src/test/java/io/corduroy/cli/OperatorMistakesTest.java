@@ -8,6 +8,7 @@ import io.corduroy.client.AdminConnection;
 import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminVerb;
+import io.corduroy.protocol.VerbSpec;
 import io.corduroy.server.Node;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.transport.LocalPorts;
@@ -139,9 +140,10 @@ class OperatorMistakesTest {
                         AdminArgument.POSITION,
                         AdminArgument.REWIND_PARTITION,
                         AdminArgument.ONLY_STREAM_PARTITION)) {
-                    if (verb.optional().contains(argument) || verb.required().contains(argument)) {
+                    if (VerbSpec.of(verb).optional().contains(argument)
+                            || VerbSpec.of(verb).required().contains(argument)) {
                         Map<String, String> arguments = new HashMap<>();
-                        verb.required().forEach(required -> arguments.put(required.key(), "orders"));
+                        VerbSpec.of(verb).required().forEach(required -> arguments.put(required.key(), "orders"));
                         arguments.put(argument.key(), blank);
 
                         assertThatThrownBy(() -> admin.administer(verb, arguments), verb.key())

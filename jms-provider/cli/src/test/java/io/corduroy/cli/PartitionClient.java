@@ -44,10 +44,10 @@ final class PartitionClient implements LinkHandler<Frame> {
     }
 
     Frame ask(AdminRequest request) throws InterruptedException {
-        int partition = request.verb()
+        int partition = request.spec()
                 .destinationArgument()
                 .map(name -> image.partitionOf(new DestinationName(DestinationName.Kind.QUEUE, request.required(name))))
-                .orElse(request.verb().isOfCluster() ? 0 : 1);
+                .orElse(request.spec().isOfCluster() ? 0 : 1);
         link.send(new ClientFrame.Admin(partition, 2, request.verb().key(), request.arguments()));
         return responses.take();
     }

@@ -6,9 +6,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /**
- * An administrative command with validated arguments, created by {@link AdminVerb#parse}.
+ * An administrative command with validated arguments, created by {@link #parse}.
  *
  * @param verb the operation
  * @param arguments the values by name
@@ -24,6 +25,43 @@ public record AdminRequest(AdminVerb verb, Map<String, String> arguments) {
     /** Copies the map, keeping its order. */
     public AdminRequest {
         arguments = Collections.unmodifiableMap(new LinkedHashMap<>(arguments));
+    }
+
+    /**
+     * Validates the arguments of a command.
+     *
+     * @throws InvalidArgumentException if one is missing, unknown or out of range; suggests the nearest name
+     */
+    public static AdminRequest parse(AdminVerb verb, Map<String, String> arguments) throws InvalidArgumentException {
+        VerbSpec.of(verb).check(verb.key(), arguments);
+        return new AdminRequest(verb, arguments);
+    }
+
+    /** The same for a verb by its key, which may be unknown. */
+    public static AdminRequest parse(String key, Map<String, String> arguments) throws InvalidArgumentException {
+        Optional<AdminVerb> verb = AdminVerb.find(key);
+        if (verb.isEmpty()) {
+            List<String> known =
+                    Stream.of(AdminVerb.values()).map(AdminVerb::key).toList();
+            throw new InvalidArgumentException(
+                    "administrative command \"" + key + "\" is not known" + NearestName.hint(key, known));
+        }
+        return parse(verb.get(), arguments);
+    }
+
+    /** The declaration of the verb. */
+    public VerbSpec spec() {
+        return VerbSpec.of(verb);
+    }
+
+    /** Whether it only reads what a node knows by itself, so that a node without a quorum responds to it. */
+    public boolean needsNoQuorum() {
+        VerbSpec spec = spec();
+        return verb.isReadOnly()
+                && (spec.isOfCluster()
+                        || spec.isOfAccessRules()
+                        || spec.isOfUsers()
+                        || verb == AdminVerb.NODE_LOG_LEVELS);
     }
 
     /** The value of an argument, if it was given. */
@@ -51,6 +89,11 @@ public record AdminRequest(AdminVerb verb, Map<String, String> arguments) {
         return text(argument).map(SettingText::parseNumber).orElseGet(OptionalLong::empty);
     }
 
+    /** The most rows or messages that the request covers. */
+    public long limit() {
+        return count(AdminArgument.LIMIT).orElse(Long.MAX_VALUE);
+    }
+
     /** The value of an argument that is a duration. */
     public OptionalLong durationMs(AdminArgument argument) {
         return text(argument).map(SettingText::parseDurationMs).orElseGet(OptionalLong::empty);
@@ -59,7 +102,7 @@ public record AdminRequest(AdminVerb verb, Map<String, String> arguments) {
     /** The arguments that are destination settings, for {@link DestinationSettings#with}. */
     public Map<String, String> settings() {
         Map<String, String> settings = new LinkedHashMap<>(arguments);
-        settings.keySet().retainAll(verb.takesSettings() ? DestinationSetting.keys() : List.of());
+        settings.keySet().retainAll(spec().takesSettings() ? DestinationSetting.keys() : List.of());
         if (!settings.isEmpty() && text(AdminArgument.NAME).isPresent()) {
             QueueTemplates.expand(destination(), settings, List.of());
         }
@@ -75,7 +118,9 @@ public record AdminRequest(AdminVerb verb, Map<String, String> arguments) {
     /** The arguments for a log, with secrets masked. */
     public String describeArguments() {
         Map<String, String> shown = new LinkedHashMap<>(arguments);
-        verb.optional().stream().filter(AdminArgument::isSecret).forEach(secret -> shown.replace(secret.key(), "***"));
+        spec().optional().stream()
+                .filter(AdminArgument::isSecret)
+                .forEach(secret -> shown.replace(secret.key(), "***"));
         return shown.toString();
     }
 
@@ -87,7 +132,7 @@ public record AdminRequest(AdminVerb verb, Map<String, String> arguments) {
     /** The queue or topic that the verb acts on; the name is empty if there is no single one. */
     public DestinationName destination() {
         return new DestinationName(
-                verb.isOfOneQueue() ? DestinationName.Kind.QUEUE : DestinationName.Kind.TOPIC,
-                verb.destinationArgument().map(this::required).orElse(""));
+                spec().isOfOneQueue() ? DestinationName.Kind.QUEUE : DestinationName.Kind.TOPIC,
+                spec().destinationArgument().map(this::required).orElse(""));
     }
 }

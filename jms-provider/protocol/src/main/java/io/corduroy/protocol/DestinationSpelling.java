@@ -106,7 +106,7 @@ public final class DestinationSpelling {
         if (verb == AdminVerb.ACL_GRANT && key.equals(AdminArgument.ON.key())) {
             return warning(key, text, Parts.of(text).kind().equals("temporary") ? "temporary:*" : withKind(text));
         }
-        boolean isName = Stream.concat(verb.required().stream(), verb.optional().stream())
+        boolean isName = Stream.concat(VerbSpec.of(verb).required().stream(), VerbSpec.of(verb).optional().stream())
                 .filter(argument -> argument.key().equals(key))
                 .anyMatch(argument -> argument.isDestination()
                         || argument == AdminArgument.PATTERN

@@ -3,11 +3,15 @@ package io.corduroy.protocol;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * What an {@link AdminVerb} acts on, takes and returns, and the check of a command against that. It is built once, by
- * the verb's declaration, and only read afterwards.
+ * What an {@link AdminVerb} acts on, takes and returns, and the validation of a command's arguments. {@link VerbTable} builds one
+ * for each verb, and it does not change afterwards.
  */
 public final class VerbSpec {
 
@@ -26,9 +30,9 @@ public final class VerbSpec {
 
     /** The rights that a verb needs, on its destination or group unless they are cluster-wide. */
     public enum Access {
-        /** Not even a policy: the topology must be readable when no partition can supply one. */
+        /** No right, and the access policy is not read: the topology must be readable when no partition has a leader. */
         OPEN,
-        /** None; the result holds only what the user may see. */
+        /** No right; the result holds only what the user may see. */
         VISIBLE_ROWS,
         DESCRIBE,
         CREATE,
@@ -64,40 +68,28 @@ public final class VerbSpec {
         CHARGED
     }
 
-    enum Effect {
-        LISTS,
-        READS,
-        CHANGES
-    }
+    private static final Map<AdminVerb, VerbSpec> OF_VERBS =
+            Stream.of(AdminVerb.values()).collect(Collectors.toUnmodifiableMap(verb -> verb, VerbTable::specOf));
 
-    final Effect effect;
-    final Scope scope;
-    final Access access;
-    final Route route;
-    final Budget budget;
-    List<AdminArgument> required = List.of();
-    List<AdminArgument> optional = List.of();
-    boolean takesSettings;
-    List<String> columns = List.of();
+    private final Scope scope;
+    private final Access access;
+    private final Route route;
+    private final Budget budget;
+    private List<AdminArgument> required = List.of();
+    private List<AdminArgument> optional = List.of();
+    private boolean takesSettings;
+    private List<String> columns = List.of();
 
-    private VerbSpec(Effect effect, Scope scope, Access access, Route route, Budget budget) {
-        this.effect = effect;
+    VerbSpec(Scope scope, Access access, Route route, Budget budget) {
         this.scope = scope;
         this.access = access;
         this.route = route;
         this.budget = budget;
     }
 
-    static VerbSpec lists(Scope scope, Access access, Route route, Budget budget) {
-        return new VerbSpec(Effect.LISTS, scope, access, route, budget);
-    }
-
-    static VerbSpec reads(Scope scope, Access access, Route route, Budget budget) {
-        return new VerbSpec(Effect.READS, scope, access, route, budget);
-    }
-
-    static VerbSpec changes(Scope scope, Access access, Route route, Budget budget) {
-        return new VerbSpec(Effect.CHANGES, scope, access, route, budget);
+    /** The declaration of a verb. */
+    public static VerbSpec of(AdminVerb verb) {
+        return Objects.requireNonNull(OF_VERBS.get(verb));
     }
 
     VerbSpec requires(AdminArgument... arguments) {
@@ -118,6 +110,85 @@ public final class VerbSpec {
     VerbSpec returns(List<String> columnKeys) {
         columns = columnKeys;
         return this;
+    }
+
+    /** The required arguments. */
+    public List<AdminArgument> required() {
+        return required;
+    }
+
+    /** The optional arguments. */
+    public List<AdminArgument> optional() {
+        return optional;
+    }
+
+    /** Whether the keys of {@link DestinationSetting} are also accepted as arguments. */
+    public boolean takesSettings() {
+        return takesSettings;
+    }
+
+    /** The columns of its rows; empty if it returns none. */
+    public List<String> columns() {
+        return columns;
+    }
+
+    /**
+     * The argument that names the destination whose partition receives the request.
+     *
+     * @return empty if the request goes to the cluster, or to all partitions with the rows merged
+     */
+    public Optional<AdminArgument> destinationArgument() {
+        return required.stream().filter(AdminArgument::isDestination).findFirst();
+    }
+
+    /** Whether it concerns client connections, which each node tracks locally. */
+    public boolean isOfConnections() {
+        return scope == Scope.CONNECTIONS;
+    }
+
+    /** Whether it is about one queue, which may be on several partitions. */
+    public boolean isOfOneQueue() {
+        return scope == Scope.ONE_QUEUE;
+    }
+
+    /** Whether it concerns consumer groups. */
+    public boolean isOfGroups() {
+        return scope == Scope.GROUPS;
+    }
+
+    /** Whether it reads or changes the access rules. */
+    public boolean isOfAccessRules() {
+        return scope == Scope.ACCESS_RULES;
+    }
+
+    /** Whether it deletes the idle ones among many destinations or subscriptions. */
+    public boolean deletesIdle() {
+        return required.contains(AdminArgument.IDLE);
+    }
+
+    /** Whether it reads or changes the users. */
+    public boolean isOfUsers() {
+        return scope == Scope.USERS;
+    }
+
+    /** Whether the request goes to the cluster, addressed as partition 0 on any node. */
+    public boolean isOfCluster() {
+        return scope == Scope.CLUSTER;
+    }
+
+    /** The rights that it needs. */
+    public Access access() {
+        return access;
+    }
+
+    /** How it reaches the partitions. */
+    public Route route() {
+        return route;
+    }
+
+    /** Whether it counts against a partition's budget for pending requests. */
+    public boolean isCharged() {
+        return budget == Budget.CHARGED;
     }
 
     void check(String verb, Map<String, String> arguments) throws InvalidArgumentException {

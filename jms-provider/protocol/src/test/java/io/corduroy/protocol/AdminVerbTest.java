@@ -14,8 +14,8 @@ class AdminVerbTest {
 
     @Test
     void readsTheArgumentsOfACommand() throws InvalidArgumentException {
-        AdminRequest move = AdminVerb.named("message.move")
-                .parse(Map.of("from", "DLQ", "to", "orders", "selector", "colour = 'brown'", "limit", "100"));
+        AdminRequest move = AdminRequest.parse(
+                "message.move", Map.of("from", "DLQ", "to", "orders", "selector", "colour = 'brown'", "limit", "100"));
 
         assertThat(move.verb()).isEqualTo(AdminVerb.MESSAGE_MOVE);
         assertThat(move.required(AdminArgument.FROM)).isEqualTo("DLQ");
@@ -34,7 +34,7 @@ class AdminVerbTest {
 
     @Test
     void leavesOutWhatIsOptional() throws InvalidArgumentException {
-        AdminRequest delete = AdminVerb.QUEUE_DELETE.parse(Map.of("name", "orders"));
+        AdminRequest delete = AdminRequest.parse(AdminVerb.QUEUE_DELETE, Map.of("name", "orders"));
 
         assertThat(delete.flag(AdminArgument.FORCE)).isFalse();
         assertThat(delete.count(AdminArgument.LIMIT)).isEmpty();
@@ -43,35 +43,37 @@ class AdminVerbTest {
 
     @Test
     void takesTheSettingsOfADestinationAsArguments() throws InvalidArgumentException {
-        AdminRequest create =
-                AdminVerb.QUEUE_CREATE.parse(Map.of("name", "orders", "max-deliveries", "3", "exclusive", "true"));
+        AdminRequest create = AdminRequest.parse(
+                AdminVerb.QUEUE_CREATE, Map.of("name", "orders", "max-deliveries", "3", "exclusive", "true"));
 
         assertThat(create.settings()).isEqualTo(Map.of("max-deliveries", "3", "exclusive", "true"));
-        assertThatThrownBy(() -> AdminVerb.QUEUE_ALTER.parse(Map.of("name", "orders", "exclusive", "perhaps")))
+        assertThatThrownBy(() ->
+                        AdminRequest.parse(AdminVerb.QUEUE_ALTER, Map.of("name", "orders", "exclusive", "perhaps")))
                 .isInstanceOf(InvalidArgumentException.class)
                 .hasMessageContaining("allowed: true or false");
     }
 
     @Test
     void saysWhichVerbWasMeant() {
-        assertThatThrownBy(() -> AdminVerb.named("queue.stats"))
+        assertThatThrownBy(() -> AdminRequest.parse("queue.stats", Map.of()))
                 .isInstanceOf(InvalidArgumentException.class)
                 .hasMessage("administrative command \"queue.stats\" is not known; did you mean \"queue.stat\"?");
     }
 
     @Test
     void saysWhichArgumentWasMeant() {
-        assertThatThrownBy(() -> AdminVerb.MESSAGE_PURGE.parse(Map.of("name", "orders", "selecter", "a = 1")))
+        assertThatThrownBy(() ->
+                        AdminRequest.parse(AdminVerb.MESSAGE_PURGE, Map.of("name", "orders", "selecter", "a = 1")))
                 .isInstanceOf(InvalidArgumentException.class)
                 .hasMessage("message.purge has no argument \"selecter\"; did you mean \"selector\"?");
-        assertThatThrownBy(() -> AdminVerb.QUEUE_LIST.parse(Map.of("max-deliveries", "3")))
+        assertThatThrownBy(() -> AdminRequest.parse(AdminVerb.QUEUE_LIST, Map.of("max-deliveries", "3")))
                 .isInstanceOf(InvalidArgumentException.class)
                 .hasMessage("queue.list has no argument \"max-deliveries\"; known are pattern, limit");
     }
 
     @Test
     void saysWhichArgumentIsMissing() {
-        assertThatThrownBy(() -> AdminVerb.MESSAGE_MOVE.parse(Map.of("from", "DLQ")))
+        assertThatThrownBy(() -> AdminRequest.parse(AdminVerb.MESSAGE_MOVE, Map.of("from", "DLQ")))
                 .isInstanceOf(InvalidArgumentException.class)
                 .hasMessage("message.move needs the argument \"to\": Target queue; messages are appended to it.");
     }
@@ -79,14 +81,14 @@ class AdminVerbTest {
     @Test
     void refusesValuesOutOfTheirRange() {
         for (String limit : List.of("0", "-1", "many", "")) {
-            assertThatThrownBy(() -> AdminVerb.QUEUE_LIST.parse(Map.of("limit", limit)))
+            assertThatThrownBy(() -> AdminRequest.parse(AdminVerb.QUEUE_LIST, Map.of("limit", limit)))
                     .isInstanceOf(InvalidArgumentException.class)
                     .hasMessage("argument \"limit\" is \"" + limit + "\"; allowed: a number from 1");
         }
-        assertThatThrownBy(() -> AdminVerb.QUEUE_DELETE.parse(Map.of("name", "")))
+        assertThatThrownBy(() -> AdminRequest.parse(AdminVerb.QUEUE_DELETE, Map.of("name", "")))
                 .isInstanceOf(InvalidArgumentException.class)
                 .hasMessageContaining("1 to 1024 characters");
-        assertThatThrownBy(() -> AdminVerb.QUEUE_DELETE.parse(Map.of("name", "orders", "force", "1")))
+        assertThatThrownBy(() -> AdminRequest.parse(AdminVerb.QUEUE_DELETE, Map.of("name", "orders", "force", "1")))
                 .isInstanceOf(InvalidArgumentException.class)
                 .hasMessageContaining("true or false");
     }
@@ -94,29 +96,31 @@ class AdminVerbTest {
     @ParameterizedTest
     @EnumSource(AdminVerb.class)
     void everyVerbIsFoundByItsNameAndHasNoNameTwice(AdminVerb verb) throws InvalidArgumentException {
-        List<AdminArgument> arguments = new ArrayList<>(verb.required());
-        arguments.addAll(verb.optional());
+        List<AdminArgument> arguments = new ArrayList<>(VerbSpec.of(verb).required());
+        arguments.addAll(VerbSpec.of(verb).optional());
 
-        assertThat(AdminVerb.named(verb.key())).isEqualTo(verb);
+        assertThat(AdminVerb.find(verb.key())).contains(verb);
         assertThat(arguments).doesNotHaveDuplicates();
-        assertThat(verb.columns()).doesNotHaveDuplicates();
+        assertThat(VerbSpec.of(verb).columns()).doesNotHaveDuplicates();
         assertThat(arguments).extracting(AdminArgument::key).doesNotContainAnyElementsOf(DestinationSetting.keys());
         assertThat(verb.description()).endsWith(".");
     }
 
     @Test
     void knowsWhichPartitionToAsk() {
-        assertThat(AdminVerb.MESSAGE_MOVE.destinationArgument()).contains(AdminArgument.FROM);
-        assertThat(AdminVerb.SUBSCRIPTION_STAT.destinationArgument()).contains(AdminArgument.TOPIC);
-        assertThat(AdminVerb.NODE_STAT.destinationArgument()).isEmpty();
-        assertThat(AdminVerb.NODE_BACKUP.destinationArgument()).isEmpty();
-        assertThat(AdminVerb.TRANSACTION_COMMIT.destinationArgument()).isEmpty();
+        assertThat(VerbSpec.of(AdminVerb.MESSAGE_MOVE).destinationArgument()).contains(AdminArgument.FROM);
+        assertThat(VerbSpec.of(AdminVerb.SUBSCRIPTION_STAT).destinationArgument())
+                .contains(AdminArgument.TOPIC);
+        assertThat(VerbSpec.of(AdminVerb.NODE_STAT).destinationArgument()).isEmpty();
+        assertThat(VerbSpec.of(AdminVerb.NODE_BACKUP).destinationArgument()).isEmpty();
+        assertThat(VerbSpec.of(AdminVerb.TRANSACTION_COMMIT).destinationArgument())
+                .isEmpty();
     }
 
     @Test
     void backupsStayWhereTheyBelong() {
         for (String label : List.of("..", "../data", "a/b", "", ".hidden")) {
-            assertThatThrownBy(() -> AdminVerb.NODE_BACKUP.parse(Map.of("label", label)))
+            assertThatThrownBy(() -> AdminRequest.parse(AdminVerb.NODE_BACKUP, Map.of("label", label)))
                     .isInstanceOf(InvalidArgumentException.class);
         }
     }

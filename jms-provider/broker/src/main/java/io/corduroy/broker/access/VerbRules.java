@@ -23,7 +23,7 @@ public final class VerbRules {
     /** Why a request is denied; empty if it is permitted. */
     public static Optional<String> denial(Permissions user, AdminRequest request) {
         DestinationName subject = request.destination();
-        Optional<String> denial = switch (request.verb().access()) {
+        Optional<String> denial = switch (request.spec().access()) {
             case OPEN, VISIBLE_ROWS -> Optional.empty();
             case DESCRIBE -> user.denialToSee(subject);
             case CREATE -> user.denial(Right.CREATE, subject);
@@ -86,7 +86,7 @@ public final class VerbRules {
         return rows.stream()
                 .filter(row -> user.sees(subject.apply(row)))
                 .sorted(Comparator.comparing(subject))
-                .limit(request.count(AdminArgument.LIMIT).orElse(Long.MAX_VALUE))
+                .limit(request.limit())
                 .toList();
     }
 

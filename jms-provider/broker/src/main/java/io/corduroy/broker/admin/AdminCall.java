@@ -65,12 +65,8 @@ record AdminCall(
         Set<Object> seen = new HashSet<>();
         return each -> {
             seen.add(identity.apply(each));
-            return seen.size() <= limit();
+            return seen.size() <= request.limit();
         };
-    }
-
-    long limit() {
-        return request.count(AdminArgument.LIMIT).orElse(Long.MAX_VALUE);
     }
 
     NamePattern pattern() {

@@ -19,7 +19,6 @@ import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminRequest;
-import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.ErrorCode;
@@ -144,7 +143,7 @@ public final class AdminRequestHandler {
             }
             Map<String, String> arguments = new LinkedHashMap<>(command.arguments());
             QueuePartitionAddress address = QueuePartitionAddress.takeFrom(arguments);
-            AdminRequest request = AdminVerb.named(command.verb()).parse(arguments);
+            AdminRequest request = AdminRequest.parse(command.verb(), arguments);
             if (address.ownTemporary() && !client.access.owns(AdminAccess.temporaryDeletedBy(state, request))) {
                 throw new RequestRefused(
                         ErrorCode.DESTINATION_UNKNOWN, "this connection has no such temporary destination");
@@ -156,11 +155,11 @@ public final class AdminRequestHandler {
                 throw new RequestRefused(ErrorCode.NOT_AUTHORIZED, denial.get());
             }
             if (request.text(AdminArgument.IF_IDLE).isPresent()
-                    || (request.verb().deletesIdle() && !client.instance.isInternal())) {
+                    || (request.spec().deletesIdle() && !client.instance.isInternal())) {
                 throw RequestRefused.invalid("a deletion by idle time needs the administration service");
             }
             Permissions user = client.access.permissions(state);
-            if (request.verb().isCharged()
+            if (request.spec().isCharged()
                     && !client.instance.isInternal()) { // the node has already charged internal requests
                 if (!budget.admit(client.info.user(), request)) {
                     throw new RequestRefused(ErrorCode.RESOURCE_EXHAUSTED, AdminBudget.EXHAUSTED);
@@ -206,7 +205,7 @@ public final class AdminRequestHandler {
                 listings.add(user, call, new IdleCandidates(idle, call.request()));
             case DESTINATION_APPLY_RULES -> {
                 if (!call.link().isInternal()) {
-                    throw RequestRefused.invalid(call.verb().key() + " must be sent to the administration service");
+                    throw misdirected(call.request());
                 }
                 listings.add(user, call, rules.list()); // the service alters what this lists
             }
@@ -249,49 +248,28 @@ public final class AdminRequestHandler {
             case TRANSACTION_COMMIT, TRANSACTION_ROLLBACK -> branchVerbs.decide(call);
             case TRANSACTION_FORGET -> branchVerbs.forget(call);
             case NODE_STAT -> call.respond(List.of(tables.partition(call.verb(), shell.busyTimes())));
-            case GROUP_LIST, GROUP_DESCRIBE, GROUP_DELETE, GROUP_RESET ->
-                throw new RequestRefused(
-                        ErrorCode.UNSUPPORTED_VERSION, "group commands need the administration service");
+
             case MIRROR_LIST -> mirrors.list(call);
             case MIRROR_FORGET -> mirrors.forget(call);
             case NODE_BACKUP -> backUp(call);
-            case ACL_STATUS,
-                    ACL_LIST,
-                    ACL_GRANT,
-                    ACL_REVOKE,
-                    ACL_ASSIGN,
-                    ACL_UNASSIGN,
-                    ACL_LIMIT,
-                    ACL_ENABLE,
-                    ACL_DISABLE -> policies.onRequest(call.request(), call.link(), call.requestId());
-            case CONNECTION_CLOSE_ALL,
-                    TOPIC_BIND,
-                    TOPIC_UNBIND,
-                    NODE_LOG_LEVELS,
-                    NODE_SET_LOG_LEVEL,
-                    USER_LIST,
-                    USER_ADD,
-                    USER_PASSWORD,
-                    USER_DROP_OLD,
-                    USER_DISABLE,
-                    USER_ENABLE,
-                    USER_REMOVE ->
-                throw RequestRefused.invalid(call.verb().key() + " must be sent to the administration service");
-            case CLUSTER_STATUS,
-                    CLUSTER_PROBLEMS,
-                    CLUSTER_PARTITIONS,
-                    CLUSTER_DRAIN,
-                    CLUSTER_MOVE,
-                    CLUSTER_REBALANCE,
-                    CLUSTER_JOIN,
-                    CLUSTER_LEAVE,
-                    CLUSTER_UPGRADE,
-                    CLUSTER_SETTINGS,
-                    CLUSTER_GROW,
-                    CLUSTER_REPLICATION_FACTOR,
-                    CLUSTER_LEADER_ZONE,
-                    CLUSTER_MOVES -> throw RequestRefused.invalid("cluster commands must be sent to partition 0");
+            default -> {
+                if (!call.request().spec().isOfAccessRules()) {
+                    throw misdirected(call.request());
+                }
+                policies.onRequest(call.request(), call.link(), call.requestId());
+            }
         }
+    }
+
+    /** The refusal of a verb that only the node's administration service can run. */
+    private static RequestRefused misdirected(AdminRequest request) {
+        if (request.spec().isOfGroups()) {
+            return new RequestRefused(ErrorCode.UNSUPPORTED_VERSION, "group commands need the administration service");
+        }
+        return RequestRefused.invalid(
+                request.spec().isOfCluster()
+                        ? "cluster commands must be sent to partition 0"
+                        : request.verb().key() + " must be sent to the administration service");
     }
 
     /** Every partition gets the request. Partition 1 backs up all of them at one moment and responds for all. */

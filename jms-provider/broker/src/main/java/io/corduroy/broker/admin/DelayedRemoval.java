@@ -71,7 +71,7 @@ final class DelayedRemoval implements IncrementalTasks.SteppedTask, Dispatcher.R
         this.subscription = order.queue.subscriptions().get(0);
         this.selector = call.selector();
         this.chosen = ChosenMessages.of(call, order.queue, true);
-        this.limit = call.limit();
+        this.limit = call.request().limit();
         this.scan = state.delayed().scan(order.queue, order.ends);
         this.sliceStart = scan.copy();
     }

@@ -30,6 +30,7 @@ import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.InvalidArgumentException;
 import io.corduroy.protocol.QueueLayout;
 import io.corduroy.protocol.SettingTable;
+import io.corduroy.protocol.VerbSpec;
 import io.corduroy.protocol.routing.TopicPattern;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -306,12 +307,12 @@ final class DestinationVerbs {
     }
 
     private static boolean isOfQueues(AdminVerb verb) {
-        return verb.isOfOneQueue() || verb == AdminVerb.QUEUE_LIST;
+        return VerbSpec.of(verb).isOfOneQueue() || verb == AdminVerb.QUEUE_LIST;
     }
 
     /** The queue or stream partition that a request addresses. */
     static DestinationName queuePartitionOf(AdminCall call) {
-        return nameIn(call, call.verb().destinationArgument().orElse(AdminArgument.NAME));
+        return nameIn(call, call.request().spec().destinationArgument().orElse(AdminArgument.NAME));
     }
 
     private static DestinationName nameIn(AdminCall call, AdminArgument argument) {
@@ -322,7 +323,7 @@ final class DestinationVerbs {
     }
 
     private static boolean isAddressed(AdminCall call, AdminArgument argument) {
-        return call.verb().destinationArgument().equals(Optional.of(argument));
+        return call.request().spec().destinationArgument().equals(Optional.of(argument));
     }
 
     /** The queue or topic that an argument names: the temporary one only if there is no other. */

@@ -286,7 +286,7 @@ final class MessageVerbs {
             AdminCall call, Subscription from, MessageRemoval.Outcome applied, MessageRemoval.Removal removal)
             throws RequestRefused {
         MessageRemoval.Outcome outcome = count -> journal.whenApplied(() -> applied.onRemoved(count));
-        return new MessageRemoval(from, call.selector(), call.limit(), port, dispatcher, chores, removal, outcome)
+        return new MessageRemoval(from, call.selector(), call.request().limit(), port, dispatcher, chores, removal, outcome)
                 .among(ChosenMessages.of(call, from.destination(), false));
     }
 }

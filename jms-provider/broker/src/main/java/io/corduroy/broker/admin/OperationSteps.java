@@ -9,7 +9,7 @@ import io.corduroy.broker.record.DecidedOperation;
 import io.corduroy.broker.record.PreparedStep;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.destination.Destination;
-import io.corduroy.protocol.AdminVerb;
+import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.InvalidArgumentException;
@@ -152,7 +152,7 @@ final class OperationSteps {
                 partition,
                 link,
                 requestId,
-                AdminVerb.named(verb).parse(own),
+                AdminRequest.parse(verb, own),
                 address,
                 Permissions.ALL,
                 new RowPages(partition, requestId, Integer.MAX_VALUE),

@@ -68,7 +68,7 @@ record StepVerbs(
                 MessageRemoval removal = removal(call);
                 Map<String, String> findings = new HashMap<>(Map.of(EPOCH, Long.toString(state.epoch())));
                 long undecided = firstUndecidedIn(destinations.destination(
-                        call, call.verb().destinationArgument().orElseThrow()));
+                        call, call.request().spec().destinationArgument().orElseThrow()));
                 messages.delayedEnds(call)
                         .ifPresent(ends -> findings.put(
                                 DELAYED_ENDS,

@@ -210,8 +210,9 @@ public final class DeferredCommands {
     private boolean awaitsEndOfRetention(Command command) {
         return command instanceof ClientFrame.Admin admin
                 && state.retention().isEnding()
-                && Stream.of(AdminVerb.values())
-                        .anyMatch(verb -> verb.key().equals(admin.verb()) && !verb.isReadOnly());
+                && AdminVerb.find(admin.verb())
+                        .filter(verb -> !verb.isReadOnly())
+                        .isPresent();
     }
 
     /** A restarted application must find its predecessor disconnected before it takes over the client ID or the messages. */

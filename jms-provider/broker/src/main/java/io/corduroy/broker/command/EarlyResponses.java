@@ -4,7 +4,6 @@ import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.frame.ClientFrame;
-import java.util.Arrays;
 
 /** Tracks which records must be applied before a close or a read-only command may respond (decisions/0090). */
 final class EarlyResponses {
@@ -40,8 +39,7 @@ final class EarlyResponses {
     /** Runs a verb. A report waits until it shows the effect of the calls that have returned. */
     static void whenVisible(AttachedClient client, ClientFrame.Admin command, Journal journal, Runnable verb) {
         if (journal.isApplied(journal.lastAnticipated())
-                || Arrays.stream(AdminVerb.values())
-                        .noneMatch(each -> each.isReadOnly() && each.key().equals(command.verb()))) {
+                || AdminVerb.find(command.verb()).filter(AdminVerb::isReadOnly).isEmpty()) {
             verb.run();
             return;
         }

@@ -3,6 +3,7 @@ package io.corduroy.broker.replay;
 import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.VerbSpec;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +25,7 @@ public record ReplayResponse(
 
     private Map<String, String> row(Map<AdminColumn, String> cells) {
         Map<String, String> row = new LinkedHashMap<>();
-        verb.columns().forEach(column -> row.put(column, ""));
+        VerbSpec.of(verb).columns().forEach(column -> row.put(column, ""));
         cells.forEach((column, text) -> row.replace(column.key(), text));
         return row;
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.corduroy.broker.access.LoginTable.Change;
+import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.InvalidArgumentException;
 import java.util.List;
@@ -31,7 +32,7 @@ class LoginTableTest {
         assertThat(policy.text()).isEqualTo(STORED);
         assertThat(policy.rows()).hasSize(1);
         assertThat(policy.toString()).doesNotContain("hash", "key");
-        assertThat(PolicyEdits.apply(policy, AdminVerb.ACL_DISABLE.parse(Map.of()), 0)
+        assertThat(PolicyEdits.apply(policy, AdminRequest.parse(AdminVerb.ACL_DISABLE, Map.of()), 0)
                         .logins())
                 .isEqualTo(policy.logins());
     }

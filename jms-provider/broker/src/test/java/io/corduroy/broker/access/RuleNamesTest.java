@@ -3,6 +3,7 @@ package io.corduroy.broker.access;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.InvalidArgumentException;
 import java.util.Map;
@@ -14,7 +15,8 @@ class RuleNamesTest {
 
     private static AccessPolicy apply(AccessPolicy policy, AdminVerb verb, String principal, String on)
             throws InvalidArgumentException {
-        return PolicyEdits.apply(policy, verb.parse(Map.of("principal", principal, "rights", "send", "on", on)), 0);
+        return PolicyEdits.apply(
+                policy, AdminRequest.parse(verb, Map.of("principal", principal, "rights", "send", "on", on)), 0);
     }
 
     @ParameterizedTest

@@ -8,6 +8,7 @@ import io.corduroy.cli.message.StreamRead;
 import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationSetting;
+import io.corduroy.protocol.VerbSpec;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -93,7 +94,7 @@ public final class AdminCommands {
     public static void addTo(CommandLine root, Predicate<String> wanted) {
         for (AdminVerb verb : AdminVerb.values()) {
             String[] words = verb.key().split("\\.", 2);
-            if (wanted.test(words[0]) && !verb.isOfUsers()) { // those also edit files
+            if (wanted.test(words[0]) && !VerbSpec.of(verb).isOfUsers()) { // those also edit files
                 group(root, words[0]).addSubcommand(words[1], new CommandLine(command(verb)));
             }
         }
@@ -158,7 +159,7 @@ public final class AdminCommands {
         if (RewindPrompt.isFor(verb) || verb == AdminVerb.CLUSTER_GROW) {
             spec.addOption(ConfirmationPrompt.option());
         }
-        List<AdminArgument> required = verb.required();
+        List<AdminArgument> required = VerbSpec.of(verb).required();
         for (int i = 0; i < required.size(); i++) {
             AdminArgument argument = required.get(i);
             spec.addPositional(PositionalParamSpec.builder()
@@ -168,7 +169,7 @@ public final class AdminCommands {
                     .description(argument.description())
                     .build());
         }
-        for (AdminArgument argument : verb.optional()) {
+        for (AdminArgument argument : VerbSpec.of(verb).optional()) {
             OptionSpec.Builder option =
                     OptionSpec.builder("--" + argument.key()).description(argument.description());
             spec.addOption(
@@ -176,7 +177,7 @@ public final class AdminCommands {
                             ? option.type(boolean.class).build()
                             : option.type(String.class).paramLabel("VALUE").build());
         }
-        if (verb.takesSettings()) {
+        if (VerbSpec.of(verb).takesSettings()) {
             for (DestinationSetting setting : DestinationSetting.values()) {
                 if (fixed.containsKey(setting.key())) {
                     continue;

@@ -19,6 +19,7 @@ import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.InvalidArgumentException;
 import io.corduroy.protocol.KafkaTransactionName;
 import io.corduroy.protocol.MessageAddress;
+import io.corduroy.protocol.VerbSpec;
 import io.corduroy.server.config.ValueType;
 import io.corduroy.server.text.Printable;
 import jakarta.jms.JMSException;
@@ -70,7 +71,7 @@ public final class VerbCommand implements Callable<Integer> {
     public Integer call() {
         Map<String, String> arguments = arguments();
         try {
-            ForeignSelector.inCommand(verb.parse(arguments))
+            ForeignSelector.inCommand(AdminRequest.parse(verb, arguments))
                     .text(AdminArgument.SELECTOR)
                     .ifPresent(selector -> arguments.put(AdminArgument.SELECTOR.key(), selector));
         } catch (InvalidArgumentException e) {
@@ -91,20 +92,21 @@ public final class VerbCommand implements Callable<Integer> {
         if (MovesWatch.isOf(verb)) {
             new MovesWatch(connection, spec.commandLine().getErr()).await();
         }
-        if (verb.takesSettings() && arguments.size() > verb.required().size()) {
+        if (VerbSpec.of(verb).takesSettings()
+                && arguments.size() > VerbSpec.of(verb).required().size()) {
             reportWarnings(connection, new AdminRequest(verb, arguments));
         }
-        if (verb.columns().isEmpty()) {
+        if (VerbSpec.of(verb).columns().isEmpty()) {
             return ExitCode.OK;
         }
-        if (rows.isEmpty() && verb.required().contains(AdminArgument.BRANCH)) {
+        if (rows.isEmpty() && VerbSpec.of(verb).required().contains(AdminArgument.BRANCH)) {
             String name = arguments.getOrDefault(AdminArgument.BRANCH.key(), "");
             String what = KafkaTransactionName.idIn(name).isPresent() ? "no open transaction " : "unknown XA branch ";
             throw new CommandFailure(ExitCode.NOT_FOUND, what + name + "; see \"corduroy transaction list\"");
         }
-        if (verb.destinationArgument().isEmpty() && verb != AdminVerb.MESSAGE_TRACE) {
+        if (VerbSpec.of(verb).destinationArgument().isEmpty() && verb != AdminVerb.MESSAGE_TRACE) {
             // each partition has sorted and limited only its own rows
-            String first = verb.columns().get(0);
+            String first = VerbSpec.of(verb).columns().get(0);
             rows.sort(Comparator.comparing(row -> row.getOrDefault(first, "")));
             String limit = arguments.get(AdminArgument.LIMIT.key());
             rows = limit == null
@@ -112,7 +114,7 @@ public final class VerbCommand implements Callable<Integer> {
                     : rows.stream().limit(Long.parseLong(limit.strip())).toList();
         }
         print(rows);
-        if (verb.needsNoQuorum() && StaleWarning.print(connection, spec)) {
+        if (new AdminRequest(verb, arguments).needsNoQuorum() && StaleWarning.print(connection, spec)) {
             return ExitCode.UNREACHABLE;
         }
         if (verb == AdminVerb.CLUSTER_STATUS) {
@@ -139,9 +141,7 @@ public final class VerbCommand implements Callable<Integer> {
             }
         }
         request.text(AdminArgument.MESSAGES).ifPresent(addresses -> {
-            long named = Math.min(
-                    MessageAddress.parseAll(addresses).size(),
-                    request.count(AdminArgument.LIMIT).orElse(Long.MAX_VALUE));
+            long named = Math.min(MessageAddress.parseAll(addresses).size(), request.limit());
             long left = named
                     - rows.stream()
                             .mapToLong(row -> LoadSample.number(row, AdminColumn.AFFECTED))
@@ -162,7 +162,7 @@ public final class VerbCommand implements Callable<Integer> {
         try {
             String warnings = connection
                     .administer(
-                            verb.isOfOneQueue() ? AdminVerb.QUEUE_STAT : AdminVerb.TOPIC_STAT,
+                            VerbSpec.of(verb).isOfOneQueue() ? AdminVerb.QUEUE_STAT : AdminVerb.TOPIC_STAT,
                             Map.of(
                                     AdminArgument.NAME.key(),
                                     request.destination().name()))
@@ -180,7 +180,7 @@ public final class VerbCommand implements Callable<Integer> {
     /** A purge or move of a whole queue says so if it has left delayed messages. */
     private void reportDelayed(AdminConnection connection, AdminRequest request) {
         if ((verb != AdminVerb.MESSAGE_PURGE && verb != AdminVerb.MESSAGE_MOVE)
-                || request.arguments().size() > verb.required().size()) {
+                || request.arguments().size() > VerbSpec.of(verb).required().size()) {
             return;
         }
         PrintWriter err = spec.commandLine().getErr();
@@ -202,7 +202,7 @@ public final class VerbCommand implements Callable<Integer> {
     }
 
     private void print(List<Map<String, String>> rows) {
-        List<String> columns = new ArrayList<>(verb.columns());
+        List<String> columns = new ArrayList<>(VerbSpec.of(verb).columns());
         List<Map<String, String>> shown = new ArrayList<>();
         rows.forEach(row -> shown.add(new LinkedHashMap<>(row)));
         for (AdminColumn optional : OPTIONAL_COLUMNS) {
@@ -225,9 +225,9 @@ public final class VerbCommand implements Callable<Integer> {
     /** Only the arguments that were given, so that the broker's defaults apply to the others. */
     private Map<String, String> arguments() {
         Map<String, String> arguments = new LinkedHashMap<>(fixed);
-        for (int i = 0; i < verb.required().size(); i++) {
+        for (int i = 0; i < VerbSpec.of(verb).required().size(); i++) {
             arguments.put(
-                    verb.required().get(i).key(),
+                    VerbSpec.of(verb).required().get(i).key(),
                     value(spec.positionalParameters().get(i)));
         }
         for (OptionSpec option : spec.options()) {
@@ -237,7 +237,7 @@ public final class VerbCommand implements Callable<Integer> {
                 arguments.put(key, value(option));
             }
         }
-        if (verb.takesSettings()) {
+        if (VerbSpec.of(verb).takesSettings()) {
             for (DestinationSetting setting : DestinationSetting.values()) {
                 arguments.computeIfPresent(setting.key(), (key, text) -> ValueType.canonical(setting, text));
             }
@@ -246,9 +246,11 @@ public final class VerbCommand implements Callable<Integer> {
     }
 
     private boolean isArgument(String key) {
-        boolean isSetting = verb.takesSettings() && DestinationSetting.keys().contains(key);
+        boolean isSetting =
+                VerbSpec.of(verb).takesSettings() && DestinationSetting.keys().contains(key);
         return isSetting
-                || verb.optional().stream().anyMatch(argument -> argument.key().equals(key));
+                || VerbSpec.of(verb).optional().stream()
+                        .anyMatch(argument -> argument.key().equals(key));
     }
 
     private static String value(ArgSpec argument) {

@@ -1,5 +1,6 @@
 package io.corduroy.cli.definitions;
 
+import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSettings;
 import io.corduroy.protocol.InvalidArgumentException;
@@ -17,7 +18,7 @@ final class DefinitionCheck {
         require(
                 !section.isOfDestinations() || !entry.fields().containsKey("stream"),
                 "remove \"stream\"; list a stream under \"streams\"");
-        section.verb.parse(entry.fields());
+        AdminRequest.parse(section.verb, entry.fields());
         if (section.isOfDestinations()) {
             checkDestination(entry);
         } else if (section.subscribes()) {

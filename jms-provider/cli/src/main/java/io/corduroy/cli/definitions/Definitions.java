@@ -1,5 +1,6 @@
 package io.corduroy.cli.definitions;
 
+import io.corduroy.protocol.VerbSpec;
 import java.util.List;
 import java.util.Optional;
 
@@ -23,14 +24,15 @@ public final class Definitions {
     public Definitions withoutAccessRules() {
         return new Definitions(
                 entries.stream()
-                        .filter(entry -> !entry.section().verb.isOfAccessRules())
+                        .filter(entry -> !VerbSpec.of(entry.section().verb).isOfAccessRules())
                         .toList(),
                 Optional.empty());
     }
 
     boolean hasAccessRules() {
         return enforced.isPresent()
-                || entries.stream().anyMatch(entry -> entry.section().verb.isOfAccessRules());
+                || entries.stream()
+                        .anyMatch(entry -> VerbSpec.of(entry.section().verb).isOfAccessRules());
     }
 
     List<Definition> in(Section section) {

@@ -1,6 +1,7 @@
 package io.corduroy.cli.definitions;
 
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
+import io.corduroy.protocol.VerbSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +36,7 @@ public final class DefinitionsWriter {
             if (section == Section.BINDINGS && definitions.in(section).isEmpty()) {
                 continue; // earlier releases do not know the section
             }
-            if (definitions.hasAccessRules() || !section.verb.isOfAccessRules()) {
+            if (definitions.hasAccessRules() || !VerbSpec.of(section.verb).isOfAccessRules()) {
                 List<String> entries = definitions.in(section).stream()
                         .map(DefinitionsWriter::entry)
                         .toList();

@@ -6,6 +6,7 @@ import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.QueueLayout;
+import io.corduroy.protocol.VerbSpec;
 import io.corduroy.protocol.routing.Binding;
 import io.corduroy.protocol.routing.TopicPattern;
 import io.corduroy.protocol.routing.VirtualQueue;
@@ -175,7 +176,7 @@ public final class ServerDefinitions {
     /** With every argument of its creation that the stat verb reports. */
     private static Definition subscription(Map<String, String> identity, Map<String, String> row) {
         Map<String, String> fields = new LinkedHashMap<>(identity);
-        AdminVerb.SUBSCRIPTION_CREATE.optional().stream()
+        VerbSpec.of(AdminVerb.SUBSCRIPTION_CREATE).optional().stream()
                 .map(AdminArgument::key)
                 .filter(key -> !cell(row, key).isEmpty())
                 .forEach(key -> fields.put(key, cell(row, key)));

@@ -64,7 +64,7 @@ public final class StartupDefinitions implements StartupImport {
         try {
             service.execute(
                     new AdminAuthorizer.Caller(AdminAuthorizer.Source.STARTUP, "", ""),
-                    verb.parse(arguments),
+                    AdminRequest.parse(verb, arguments),
                     Completion.of(
                             rows::complete,
                             failure -> rows.completeExceptionally(new JMSException(

@@ -11,6 +11,7 @@ import io.corduroy.cli.output.Terminal;
 import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminVerb;
+import io.corduroy.protocol.VerbSpec;
 import io.corduroy.server.login.Account;
 import io.corduroy.server.login.Users;
 import io.corduroy.server.text.Printable;
@@ -276,7 +277,10 @@ public final class UserCommand extends CommandGroup {
                 return;
             }
             store.server().read(connection -> {
-                output.print(AdminVerb.USER_LIST.columns(), connection.administer(AdminVerb.USER_LIST, Map.of()), spec);
+                output.print(
+                        VerbSpec.of(AdminVerb.USER_LIST).columns(),
+                        connection.administer(AdminVerb.USER_LIST, Map.of()),
+                        spec);
                 if (StaleWarning.print(connection, spec)) {
                     throw new CommandFailure(ExitCode.UNREACHABLE, "the list may be out of date");
                 }

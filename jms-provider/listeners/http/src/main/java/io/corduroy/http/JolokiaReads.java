@@ -4,6 +4,7 @@ import io.corduroy.http.transport.Request;
 import io.corduroy.http.transport.Response;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.VerbSpec;
 import io.corduroy.protocol.routing.NamePattern;
 import io.corduroy.server.admin.AdminAuthorizer.Caller;
 import java.time.Instant;
@@ -183,7 +184,7 @@ final class JolokiaReads {
                 .toList();
         require(rows.size() <= queuesLeft, "a request reads at most " + MAX_QUEUES + " queues");
         queuesLeft -= rows.size();
-        if (AdminVerb.QUEUE_LIST.columns().containsAll(columns)) {
+        if (VerbSpec.of(AdminVerb.QUEUE_LIST).columns().containsAll(columns)) {
             return rows;
         }
         require(

@@ -4,6 +4,7 @@ import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationSetting;
+import io.corduroy.protocol.VerbSpec;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -165,23 +166,25 @@ final class OpenApi {
 
     private static Map<String, Object> arguments(AdminVerb verb) {
         List<RequestFields.Field> fields = new ArrayList<>();
-        Stream.concat(verb.required().stream(), verb.optional().stream())
+        Stream.concat(VerbSpec.of(verb).required().stream(), VerbSpec.of(verb).optional().stream())
                 .forEach(each -> fields.add(
                         new RequestFields.Field(each.key(), each.isFlag() ? "boolean" : "string", each.description())));
-        if (verb.takesSettings()) {
+        if (VerbSpec.of(verb).takesSettings()) {
             for (DestinationSetting each : DestinationSetting.values()) {
                 fields.add(new RequestFields.Field(
                         each.key(), "string", each.description() + " Allowed: " + each.allowed() + "."));
             }
         }
-        return schema(fields, verb.required().stream().map(AdminArgument::key).toList());
+        return schema(
+                fields,
+                VerbSpec.of(verb).required().stream().map(AdminArgument::key).toList());
     }
 
     private static Map<String, Object> rows(AdminVerb verb) {
         Map<String, String> descriptions = new HashMap<>();
         Stream.of(DestinationSetting.values()).forEach(each -> descriptions.put(each.key(), each.description()));
         Stream.of(AdminColumn.values()).forEach(each -> descriptions.put(each.key(), each.description()));
-        List<RequestFields.Field> columns = verb.columns().stream()
+        List<RequestFields.Field> columns = VerbSpec.of(verb).columns().stream()
                 .map(key -> new RequestFields.Field(key, "string", descriptions.getOrDefault(key, "")))
                 .toList();
         Map<String, Object> members = membersOfRows(columns);

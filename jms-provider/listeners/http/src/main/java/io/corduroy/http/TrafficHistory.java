@@ -50,8 +50,8 @@ final class TrafficHistory {
         Optional<String> queue = new RequestFields(body, FIELDS).text("queue");
         try {
             AdminRequest stat = queue.isPresent()
-                    ? AdminVerb.QUEUE_STAT.parse(Map.of("name", queue.get()))
-                    : AdminVerb.NODE_STAT.parse(Map.of());
+                    ? AdminRequest.parse(AdminVerb.QUEUE_STAT, Map.of("name", queue.get()))
+                    : AdminRequest.parse(AdminVerb.NODE_STAT, Map.of());
             commands.authorizeLocalRead(caller, "node.history", user -> VerbRules.denial(user, stat));
         } catch (InvalidArgumentException e) {
             throw ApiException.invalid(e.getMessage());

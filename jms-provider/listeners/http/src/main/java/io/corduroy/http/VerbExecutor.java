@@ -7,6 +7,7 @@ import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSpelling;
 import io.corduroy.protocol.InvalidArgumentException;
+import io.corduroy.protocol.VerbSpec;
 import io.corduroy.server.admin.AdminAuthorizer.Caller;
 import io.corduroy.server.admin.AdminService;
 import io.corduroy.server.text.Printable;
@@ -58,7 +59,7 @@ record VerbExecutor(AdminService service) {
 
     Map<String, Object> run(Caller caller, AdminVerb verb, Map<String, ?> body, Map<String, String> parameters) {
         RequestFields query = new RequestFields(parameters, queryFields(verb));
-        RowPager paging = RowPager.of(query, verb.columns());
+        RowPager paging = RowPager.of(query, VerbSpec.of(verb).columns());
         AdminVerb stat = query.chooses("details", "false", "true") ? DETAILS.get(verb) : null;
         if (stat != null && paging.count() > MAX_DETAILED_ROWS) {
             throw ApiException.invalid("with \"details\", \"count\" is at most " + MAX_DETAILED_ROWS);
@@ -76,7 +77,8 @@ record VerbExecutor(AdminService service) {
         List<Map<String, String>> page = verb.isList() ? paging.page(rows) : rows;
         Map<String, Object> result =
                 Json.object("total", rows.size(), "rows", stat == null ? page : withDetails(caller, stat, page));
-        if (mayLeaveDelayed(verb) && arguments.size() == verb.required().size()) {
+        if (mayLeaveDelayed(verb)
+                && arguments.size() == VerbSpec.of(verb).required().size()) {
             delayedIn(caller, new AdminRequest(verb, arguments).destination())
                     .ifPresent(count -> result.put(DELAYED_LEFT, count));
         }
@@ -138,7 +140,7 @@ record VerbExecutor(AdminService service) {
             Caller caller, AdminVerb verb, Map<String, String> arguments) {
         PendingResult<List<Map<String, String>>> result = new PendingResult<>();
         try {
-            service.execute(caller, verb.parse(arguments), result);
+            service.execute(caller, AdminRequest.parse(verb, arguments), result);
         } catch (InvalidArgumentException e) {
             throw ApiException.invalid(e.getMessage());
         }

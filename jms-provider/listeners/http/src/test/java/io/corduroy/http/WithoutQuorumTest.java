@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.harness.ClusterBuilder;
 import io.corduroy.protocol.AdminVerb;
+import io.corduroy.protocol.VerbSpec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -139,14 +140,14 @@ class WithoutQuorumTest {
     }
 
     private static void assertResponds(TestNode node, AdminVerb verb) {
-        Object[] arguments = verb.required().stream()
+        Object[] arguments = VerbSpec.of(verb).required().stream()
                 .flatMap(argument -> Stream.of(
                         argument.key(), verb == AdminVerb.MESSAGE_TRACE ? "ID:5f3a91c0d2e4b687-12-340" : "orders"))
                 .toArray();
         TestNode.Response response = node.post(verb.key().replace('.', '/'), arguments);
         if (verb == AdminVerb.NODE_LOG_LEVELS) {
             assertThat(response.text()).contains("its application controls the logging");
-        } else if (verb.isOfCluster() || OF_THE_NODE.contains(verb)) {
+        } else if (VerbSpec.of(verb).isOfCluster() || OF_THE_NODE.contains(verb)) {
             assertThat(response.field("stale").toString()).contains(NO_QUORUM, "age-ms");
         } else {
             assertRefused(response);

@@ -1,6 +1,7 @@
 package io.corduroy.kafka;
 
 import io.corduroy.client.engine.Completion;
+import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.server.Node;
 import io.corduroy.server.admin.AdminAuthorizer;
@@ -42,7 +43,7 @@ final class TestNodes {
         node.administration()
                 .execute(
                         new AdminAuthorizer.Caller(AdminAuthorizer.Source.JMX, "", ""),
-                        verb.parse(arguments),
+                        AdminRequest.parse(verb, arguments),
                         Completion.of(
                                 rows::complete,
                                 failure -> rows.completeExceptionally(new AssertionError(failure.text()))));

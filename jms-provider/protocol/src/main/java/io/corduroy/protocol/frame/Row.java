@@ -1,6 +1,7 @@
 package io.corduroy.protocol.frame;
 
 import io.corduroy.protocol.AdminVerb;
+import io.corduroy.protocol.VerbSpec;
 import java.io.Serializable;
 import java.util.AbstractList;
 import java.util.AbstractMap;
@@ -66,7 +67,7 @@ public final class Row extends AbstractMap<String, String> implements Serializab
 
         static {
             for (AdminVerb verb : AdminVerb.values()) {
-                COLUMNS.put(verb, new Columns(verb.columns()));
+                COLUMNS.put(verb, new Columns(VerbSpec.of(verb).columns()));
             }
         }
     }

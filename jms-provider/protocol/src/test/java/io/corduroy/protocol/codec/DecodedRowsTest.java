@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.corduroy.protocol.AdminVerb;
+import io.corduroy.protocol.VerbSpec;
 import io.corduroy.protocol.frame.Row;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -25,7 +26,8 @@ class DecodedRowsTest {
             out.writeObject(row);
         }
 
-        assertThat(row.keySet()).containsExactlyElementsOf(AdminVerb.QUEUE_LIST.columns());
+        assertThat(row.keySet())
+                .containsExactlyElementsOf(VerbSpec.of(AdminVerb.QUEUE_LIST).columns());
         assertThat(row)
                 .containsEntry("name", "orders")
                 .containsEntry("kind", "")

@@ -15,7 +15,7 @@ import java.util.Map;
 record AclCommands(PolicySource policies, InternalClients clients, AdminWorker worker) {
     void run(AdminAuthorizer.Caller caller, AdminRequest request, Completion<List<Map<String, String>>> completion) {
         policies.find(
-                request.verb().needsNoQuorum(),
+                request.needsNoQuorum(),
                 worker.completion(
                         policy -> {
                             switch (request.verb()) {

@@ -35,7 +35,7 @@ final class AdminAdmission {
             completion.onFailed(Failure.refused(ErrorCode.RESOURCE_EXHAUSTED, AdminBudget.EXHAUSTED));
             return;
         }
-        Gate gate = request.verb().isOfAccessRules() || request.verb().isOfUsers()
+        Gate gate = request.spec().isOfAccessRules() || request.spec().isOfUsers()
                 ? accessRules
                 : isTable(request) ? tables : null;
         AtomicBoolean ended = new AtomicBoolean();
@@ -64,7 +64,7 @@ final class AdminAdmission {
     static boolean isTable(AdminRequest request) {
         return request.verb().isList()
                 || request.verb() == AdminVerb.STREAM_LAG
-                || request.verb().deletesIdle()
+                || request.spec().deletesIdle()
                 || request.verb() == AdminVerb.CONNECTION_CLOSE_ALL
                 || (request.verb() == AdminVerb.TOPIC_LAYOUT
                         && request.text(AdminArgument.NAME).isEmpty());

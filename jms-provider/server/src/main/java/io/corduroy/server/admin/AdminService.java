@@ -8,8 +8,6 @@ import io.corduroy.broker.access.VerbRules;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
 import io.corduroy.client.engine.Nothing;
-import io.corduroy.server.operation.AdminOperation;
-import io.corduroy.server.operation.ListRows;
 import io.corduroy.client.engine.routing.ForeignSelector;
 import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminRequest;
@@ -25,6 +23,8 @@ import io.corduroy.server.heap.HeapLimit;
 import io.corduroy.server.link.AdminEndpoint;
 import io.corduroy.server.link.LinkContext;
 import io.corduroy.server.login.UserDirectory;
+import io.corduroy.server.operation.AdminOperation;
+import io.corduroy.server.operation.ListRows;
 import io.corduroy.server.partition.ClientLogin;
 import java.util.List;
 import java.util.Map;
@@ -120,7 +120,7 @@ public final class AdminService implements AdminEndpoint {
     /** An application waits for a quorum to return. An operator is told at once that there is none. */
     private void executeForOperator(
             AdminAuthorizer.Caller caller, AdminRequest request, Completion<List<Map<String, String>>> completion) {
-        if (request.verb().needsNoQuorum()) {
+        if (request.needsNoQuorum()) {
             admit(caller, request, completion);
         } else if (request.verb().isReadOnly()) {
             new IsolationWatch<>(clients, Optional::empty, completion).run(watched -> admit(caller, request, watched));
@@ -161,14 +161,14 @@ public final class AdminService implements AdminEndpoint {
             completion.onFailed(Failure.refused(
                     ErrorCode.NOT_AUTHORIZED,
                     "not authorized to run " + request.verb().key()));
-        } else if (request.verb().access() == VerbSpec.Access.OPEN
-                || (request.verb().isOfCluster() && policies.isOfflineWithoutUsers())) {
+        } else if (request.spec().access() == VerbSpec.Access.OPEN
+                || (request.spec().isOfCluster() && policies.isOfflineWithoutUsers())) {
             runAudited(caller, Permissions.ALL, request, completion);
         } else {
             check(
                     caller,
                     request.verb().key(),
-                    request.verb().needsNoQuorum(),
+                    request.needsNoQuorum(),
                     user -> VerbRules.denial(user, request),
                     completion.after(user -> runAudited(caller, user, request, completion)));
         }
@@ -295,17 +295,17 @@ public final class AdminService implements AdminEndpoint {
             AdminRequest request,
             Completion<List<Map<String, String>>> completion) {
         // A node that has restarted without a quorum may not know the cluster level.
-        boolean available = clients.isAvailable()
-                || (request.verb().needsNoQuorum() && isolation().isPresent());
-        if (request.verb().isOfUsers()) {
+        boolean available =
+                clients.isAvailable() || (request.needsNoQuorum() && isolation().isPresent());
+        if (request.spec().isOfUsers()) {
             new UserCommands(policies, logins, directory, worker).run(caller, request, completion);
-        } else if (request.verb().isOfAccessRules() && available) {
+        } else if (request.spec().isOfAccessRules() && available) {
             new AclCommands(policies, clients, worker).run(caller, request, completion);
-        } else if (request.verb().isOfCluster() || !available) {
+        } else if (request.spec().isOfCluster() || !available) {
             AdminEndpoint.askCluster(cluster, request, completion);
         } else if (request.verb() == AdminVerb.NODE_LOG_LEVELS || request.verb() == AdminVerb.NODE_SET_LOG_LEVEL) {
             logLevels.run(request, completion);
-        } else if (request.verb().deletesIdle()) {
+        } else if (request.spec().deletesIdle()) {
             Consumer<String> record = deleted ->
                     audit(AuditLog.Outcome.ALLOWED, caller, request.verb().key(), deleted);
             new IdleDeletion(clients, request, record, completion).start(worker);
@@ -318,12 +318,12 @@ public final class AdminService implements AdminEndpoint {
                     clients,
                     queries -> new GroupCommand(queries, request, user, caller.user()).list(),
                     worker.completion(rows -> completion.onDone(rows.get()), completion::onFailed));
-        } else if (request.verb().isOfGroups()) {
+        } else if (request.spec().isOfGroups()) {
             GroupQueries.run(
                     clients, queries -> new GroupCommand(queries, request, user, caller.user()).run(), completion);
-        } else if (request.verb().isOfConnections()) {
+        } else if (request.spec().isOfConnections()) {
             new ConnectionCommand(clients, nodeQueries, logins, directory, worker, caller).run(request, completion);
-        } else if (request.verb().route() == VerbSpec.Route.MERGED_LIST) {
+        } else if (request.spec().route() == VerbSpec.Route.MERGED_LIST) {
             clients.run(operation -> operation.collect(request), completion);
         } else if (request.verb() == AdminVerb.TOPIC_DELETE
                 && request.text(AdminArgument.IF_IDLE).isEmpty()) {

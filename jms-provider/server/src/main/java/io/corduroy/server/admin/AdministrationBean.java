@@ -1,7 +1,7 @@
 package io.corduroy.server.admin;
 
 import io.corduroy.client.engine.Completion;
-import io.corduroy.protocol.AdminVerb;
+import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.InvalidArgumentException;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -30,7 +30,7 @@ public final class AdministrationBean implements AdministrationMXBean {
         try {
             service.execute(
                     new AdminAuthorizer.Caller(AdminAuthorizer.Source.JMX, "", ""),
-                    AdminVerb.named(verb).parse(decode(arguments)),
+                    AdminRequest.parse(verb, decode(arguments)),
                     Completion.of(
                             rows::complete,
                             failure -> rows.completeExceptionally(new IllegalStateException(failure.toString()))));

@@ -34,7 +34,7 @@ record GroupCommand(GroupQueries queries, AdminRequest request, Permissions user
         return queries.eachGroup(queries.partitions(), this::listed)
                 .thenApply(found -> () -> found.stream()
                         .sorted(Map.Entry.comparingByKey())
-                        .limit(request.count(AdminArgument.LIMIT).orElse(Long.MAX_VALUE))
+                        .limit(request.limit())
                         .map(Map.Entry::getValue)
                         .toList());
     }
@@ -214,7 +214,7 @@ record GroupCommand(GroupQueries queries, AdminRequest request, Permissions user
     /** The cells are in the order of the verb's columns. */
     private Map<String, String> row(Object... cells) {
         Map<String, String> row = new LinkedHashMap<>();
-        request.verb().columns().forEach(column -> row.put(column, String.valueOf(cells[row.size()])));
+        request.spec().columns().forEach(column -> row.put(column, String.valueOf(cells[row.size()])));
         return row;
     }
 

@@ -2,12 +2,12 @@ package io.corduroy.server.admin;
 
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
-import io.corduroy.server.operation.ListRows;
 import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.ErrorCode;
+import io.corduroy.server.operation.ListRows;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;

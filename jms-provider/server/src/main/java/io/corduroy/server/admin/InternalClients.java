@@ -1,13 +1,11 @@
 package io.corduroy.server.admin;
 
-import io.corduroy.client.engine.Nothing;
 import io.corduroy.broker.port.Forwarder;
 import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.client.engine.ClientEngine;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
-import io.corduroy.server.operation.AdminOperation;
-import io.corduroy.server.operation.OutboxTransfer;
+import io.corduroy.client.engine.Nothing;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
@@ -19,6 +17,8 @@ import io.corduroy.server.health.IsolationNotice;
 import io.corduroy.server.link.ClientAcceptor;
 import io.corduroy.server.link.QueryHandlers;
 import io.corduroy.server.listener.LocalLink;
+import io.corduroy.server.operation.AdminOperation;
+import io.corduroy.server.operation.OutboxTransfer;
 import io.corduroy.transport.loop.Loop;
 import java.nio.ByteBuffer;
 import java.util.EnumMap;
@@ -149,10 +149,9 @@ public final class InternalClients implements Forwarder {
     @Override
     public void forward(DestinationName outbox, DestinationName target, Consumer<Optional<String>> whenEnded) {
         Completion<Nothing> ended = ending(whenEnded);
-onLoop(ended, () -> {
+        onLoop(ended, () -> {
             InternalClient client = newClient();
-            OutboxTransfer transfer =
-                    new OutboxTransfer(client.engine, outbox, target, ended.precededBy(client::end));
+            OutboxTransfer transfer = new OutboxTransfer(client.engine, outbox, target, ended.precededBy(client::end));
             client.consume(transfer::onDelivery, transfer::fail);
             client.whenOpen(Completion.of(open -> transfer.start(), transfer::fail));
         });
@@ -325,6 +324,4 @@ onLoop(ended, () -> {
         return Completion.of(
                 value -> whenEnded.accept(Optional.empty()), failure -> whenEnded.accept(Optional.of(failure.text())));
     }
-
-    
 }

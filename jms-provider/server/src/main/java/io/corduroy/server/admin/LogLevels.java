@@ -7,6 +7,7 @@ import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.InvalidArgumentException;
+import io.corduroy.protocol.VerbSpec;
 import io.corduroy.server.link.QueryHandlers;
 import java.time.Duration;
 import java.time.Instant;
@@ -71,7 +72,9 @@ record LogLevels(NodeQueries queries, Executor worker) implements QueryHandlers.
 
     private static Map<String, String> onNode(int node, Map<String, String> cells) {
         Map<String, String> row = new LinkedHashMap<>();
-        AdminVerb.NODE_LOG_LEVELS.columns().forEach(column -> row.put(column, cells.getOrDefault(column, "")));
+        VerbSpec.of(AdminVerb.NODE_LOG_LEVELS)
+                .columns()
+                .forEach(column -> row.put(column, cells.getOrDefault(column, "")));
         row.put(AdminColumn.NODE.key(), String.valueOf(node));
         return row;
     }
@@ -106,7 +109,7 @@ record LogLevels(NodeQueries queries, Executor worker) implements QueryHandlers.
         if (!arguments.containsKey(AdminArgument.LOG_LEVEL.key())) {
             return control.levels();
         }
-        AdminRequest request = AdminVerb.NODE_SET_LOG_LEVEL.parse(arguments);
+        AdminRequest request = AdminRequest.parse(AdminVerb.NODE_SET_LOG_LEVEL, arguments);
         return List.of(control.set(
                 request.text(AdminArgument.LOGGER).orElse(LogControl.ROOT),
                 request.required(AdminArgument.LOG_LEVEL),

@@ -24,7 +24,7 @@ record UserCommands(
         PolicySource policies, ClusterLogins logins, Optional<UserDirectory> directory, AdminWorker worker) {
     void run(AdminAuthorizer.Caller caller, AdminRequest request, Completion<List<Map<String, String>>> completion) {
         policies.find(
-                request.verb().needsNoQuorum(),
+                request.needsNoQuorum(),
                 worker.completion(
                         policy -> {
                             Users ofFile = directory.map(UserDirectory::ofFile).orElse(Users.none());
@@ -103,7 +103,7 @@ record UserCommands(
                 before.isEmpty() ? Optional.empty() : Optional.of(Account.parse(before)),
                 directory.orElseThrow().scramDecoy(),
                 new SecureRandom());
-        List<Map<String, String>> rows = request.verb().columns().isEmpty()
+        List<Map<String, String>> rows = request.spec().columns().isEmpty()
                 ? List.of()
                 : List.of(Map.of(AdminColumn.USER_NAME.key(), name, AdminColumn.GENERATED.key(), change.generated()));
         logins.change(

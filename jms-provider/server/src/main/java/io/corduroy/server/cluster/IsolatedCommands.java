@@ -5,6 +5,7 @@ import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.InvalidArgumentException;
+import io.corduroy.protocol.VerbSpec;
 import io.corduroy.server.health.IsolationNotice;
 import io.corduroy.server.link.LinkContext.ClusterAcceptor;
 import java.io.IOException;
@@ -61,7 +62,7 @@ record IsolatedCommands(
     /** The other nodes no longer talk to this one, so it knows nothing about them. */
     private Map<String, String> removedRow() {
         Map<String, String> row = new LinkedHashMap<>();
-        AdminVerb.CLUSTER_STATUS.columns().forEach(column -> row.put(column, ""));
+        VerbSpec.of(AdminVerb.CLUSTER_STATUS).columns().forEach(column -> row.put(column, ""));
         row.put(AdminColumn.NODE.key(), Integer.toString(node));
         row.put(AdminColumn.PRESENCE.key(), "removed");
         return row;

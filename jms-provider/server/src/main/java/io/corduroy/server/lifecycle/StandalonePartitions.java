@@ -7,6 +7,7 @@ import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.InvalidArgumentException;
 import io.corduroy.protocol.MetadataImage;
 import io.corduroy.protocol.MetadataImage.PartitionInfo;
+import io.corduroy.protocol.VerbSpec;
 import io.corduroy.server.admin.InternalClients;
 import io.corduroy.server.cluster.GrowthRequests;
 import io.corduroy.server.cluster.Topology;
@@ -140,7 +141,7 @@ public final class StandalonePartitions implements NodeMode, ClusterAcceptor {
     /** As a cluster of one. */
     private Map<String, String> status() {
         Map<String, String> row = new LinkedHashMap<>();
-        AdminVerb.CLUSTER_STATUS.columns().forEach(column -> row.put(column, ""));
+        VerbSpec.of(AdminVerb.CLUSTER_STATUS).columns().forEach(column -> row.put(column, ""));
         row.put(AdminColumn.NODE.key(), Integer.toString(node));
         row.put(AdminColumn.PRESENCE.key(), "here");
         row.put(AdminColumn.LEVEL.key(), Integer.toString(level()));

@@ -74,7 +74,7 @@ public interface AdminEndpoint {
             AdminRequest request,
             Completion<List<Map<String, String>>> completion) {
         BiConsumer<ErrorCode, String> refuse = (code, text) -> completion.onFailed(Failure.refused(code, text));
-        if (!request.verb().isOfCluster()) {
+        if (!request.spec().isOfCluster()) {
             completion.onFailed(
                     cluster.level() == 0 // Kafka's clients give up after an unsupported version
                             ? Failure.refused(ErrorCode.NOT_LEADER, NOT_JOINED)

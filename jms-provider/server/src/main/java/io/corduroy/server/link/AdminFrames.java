@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /** Translates between a link's administrative frames and the {@link AdminEndpoint}. */
 record AdminFrames(
@@ -31,8 +30,7 @@ record AdminFrames(
     static boolean onlyReads(ClientFrame frame) {
         return frame instanceof ClientFrame.Admin command
                 && command.partition() == 0
-                && Stream.of(AdminVerb.values())
-                        .anyMatch(verb -> verb.isReadOnly() && verb.key().equals(command.verb()));
+                && AdminVerb.find(command.verb()).filter(AdminVerb::isReadOnly).isPresent();
     }
 
     /** Handles a request, unless it is permitted and addressed to a partition; returns whether it was handled. */
@@ -57,7 +55,7 @@ record AdminFrames(
                 arguments.remove(AdminRequest.OWN_TEMPORARY); // the partition checks it
             }
 
-            AdminRequest request = AdminVerb.named(command.verb()).parse(arguments);
+            AdminRequest request = AdminRequest.parse(command.verb(), arguments);
             if (command.partition() == 0) {
                 // NOT_LEADER tells the client that the outcome is unknown.
                 endpoint.execute(

@@ -30,7 +30,7 @@ record NodeConnections(LinkContext context, ClientRegistry registry, QueryHandle
 
     @Override
     public void execute(ClientLogin caller, AdminRequest request, Completion<List<Map<String, String>>> completion) {
-        if (!request.verb().isOfConnections()) {
+        if (!request.spec().isOfConnections()) {
             AdminEndpoint.askCluster(context.cluster(), request, completion);
             return;
         }

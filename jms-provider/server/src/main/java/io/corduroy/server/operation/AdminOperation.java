@@ -11,6 +11,7 @@ import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.QueueLayout;
+import io.corduroy.protocol.VerbSpec;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -56,8 +57,7 @@ public final class AdminOperation {
      */
     public static boolean needsOwnClient(AdminRequest request) {
         return switch (request.verb()) {
-            case QUEUE_ALTER, TOPIC_ALTER ->
-                request.namesLayout();
+            case QUEUE_ALTER, TOPIC_ALTER -> request.namesLayout();
             case QUEUE_DELETE, TOPIC_DELETE -> !request.flag(AdminArgument.FORCE);
             default -> false;
         };
@@ -66,7 +66,7 @@ public final class AdminOperation {
     /** Carries out any request but those about the cluster. */
     public void execute(AdminRequest request) {
         AdminVerb verb = request.verb();
-        switch (verb.route()) {
+        switch (VerbSpec.of(verb).route()) {
             case EACH_LOG, SERVICE -> steps.askAll(verb, request.arguments(), completion::onDone);
             case MERGED_LIST ->
                 steps.askAll(verb, request.arguments(), rows -> steps.finish(ListRows.merge(request, rows)));
@@ -354,7 +354,7 @@ public final class AdminOperation {
             removeInTurn(steps.removing(request), request, queuePartitions, List.of());
             return;
         }
-        long limit = request.count(AdminArgument.LIMIT).orElse(Long.MAX_VALUE);
+        long limit = request.limit();
         atomically(
                 queue,
                 AtomicAttempt.Lock.NONE,
@@ -367,7 +367,7 @@ public final class AdminOperation {
             AdminRequest request,
             List<Recipient> queuePartitions,
             List<Map<String, String>> earlier) {
-        long left = request.count(AdminArgument.LIMIT).orElse(Long.MAX_VALUE)
+        long left = request.limit()
                 - PartitionedRows.sum(earlier, AdminColumn.AFFECTED)
                 - PartitionedRows.sum(earlier, AdminColumn.SKIPPED);
         if (queuePartitions.isEmpty() || left <= 0) {

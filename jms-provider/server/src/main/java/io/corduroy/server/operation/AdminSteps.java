@@ -22,14 +22,6 @@ import java.util.function.Consumer;
 /** The requests that administrative operations consist of. A request that fails ends the operation. */
 record AdminSteps(ClientEngine engine, Completion<List<Map<String, String>>> completion) {
 
-    private static final Set<AdminVerb> READS = Set.of(
-            AdminVerb.NODE_STAT,
-            AdminVerb.QUEUE_STAT,
-            AdminVerb.TOPIC_STAT,
-            AdminVerb.SUBSCRIPTION_STAT,
-            AdminVerb.SUBSCRIPTION_LIST);
-    
-
     static Map<String, String> named(DestinationName name) {
         return Map.of(AdminArgument.NAME.key(), name.name());
     }
@@ -53,7 +45,7 @@ record AdminSteps(ClientEngine engine, Completion<List<Map<String, String>>> com
             Consumer<List<Map<String, String>>> then,
             Consumer<Failure> otherwise) {
         Consumer<List<Map<String, String>>> done = rows -> {
-            if (completion instanceof Changes changes && !READS.contains(verb)) {
+            if (completion instanceof Changes changes && !verb.isReadOnly()) {
                 changes.begun = true;
             }
             then.accept(rows);
@@ -74,11 +66,11 @@ record AdminSteps(ClientEngine engine, Completion<List<Map<String, String>>> com
     AdminSteps removing(AdminRequest request) {
         return new AdminSteps(
                         engine,
-                        Completion.of(this::finish, failure -> completion.onFailed(AdminClient.interrupted(request, failure))))
+                        Completion.of(
+                                this::finish,
+                                failure -> completion.onFailed(AdminClient.interrupted(request, failure))))
                 .changing();
     }
-
-    
 
     private static final class Changes implements Completion<List<Map<String, String>>> {
         private final Completion<List<Map<String, String>>> completion;
@@ -108,8 +100,6 @@ record AdminSteps(ClientEngine engine, Completion<List<Map<String, String>>> com
                         cause.code())
                 : cause;
     }
-
-    
 
     /** Collects the rows of all partitions. */
     void askAll(AdminVerb verb, Map<String, String> arguments, Consumer<List<Map<String, String>>> then) {

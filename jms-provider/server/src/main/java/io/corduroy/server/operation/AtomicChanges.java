@@ -1,8 +1,7 @@
 package io.corduroy.server.operation;
 
-import io.corduroy.client.engine.Failure;
 import io.corduroy.client.engine.Completion;
-import io.corduroy.server.operation.AtomicAttempt.Step;
+import io.corduroy.client.engine.Failure;
 import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminRequest;
@@ -11,6 +10,7 @@ import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.RuleRows;
+import io.corduroy.server.operation.AtomicAttempt.Step;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

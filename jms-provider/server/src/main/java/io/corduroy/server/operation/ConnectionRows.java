@@ -4,6 +4,7 @@ import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
+import io.corduroy.protocol.VerbSpec;
 import io.corduroy.protocol.routing.NamePattern;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -31,14 +32,14 @@ final class ConnectionRows {
                 .filter(parts -> SEARCHED.stream()
                         .flatMap(column -> values(parts, column.key()))
                         .anyMatch(wanted::matches))
-                .limit(request.count(AdminArgument.LIMIT).orElse(Long.MAX_VALUE))
+                .limit(request.limit())
                 .map(ConnectionRows::join)
                 .toList();
     }
 
     private static Map<String, String> join(List<Map<String, String>> parts) {
         Map<String, String> row = new LinkedHashMap<>();
-        for (String column : AdminVerb.CONNECTION_LIST.columns()) {
+        for (String column : VerbSpec.of(AdminVerb.CONNECTION_LIST).columns()) {
             row.put(column, values(parts, column).findFirst().orElse(""));
         }
         for (AdminColumn column : List.of(AdminColumn.NODE, AdminColumn.PARTITION)) {

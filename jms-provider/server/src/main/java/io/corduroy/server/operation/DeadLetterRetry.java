@@ -38,7 +38,7 @@ final class DeadLetterRetry {
         this.request = request;
         this.steps = steps;
         this.completion = completion;
-        this.left = request.count(AdminArgument.LIMIT).orElse(Long.MAX_VALUE);
+        this.left = request.limit();
     }
 
     void start() {

@@ -26,7 +26,7 @@ public final class ListRows {
             case CONSUMER_LIST ->
                 rows.stream()
                         .sorted(Comparator.comparing(row -> row.getOrDefault(AdminColumn.NAME.key(), "")))
-                        .limit(request.count(AdminArgument.LIMIT).orElse(Long.MAX_VALUE))
+                        .limit(request.limit())
                         .toList();
             default -> rows;
         };
@@ -34,8 +34,8 @@ public final class ListRows {
 
     /** Each partition has sorted and limited only its own rows. */
     private static List<Map<String, String>> limited(AdminRequest request, List<Map<String, String>> rows) {
-        long limit = request.count(AdminArgument.LIMIT).orElse(Long.MAX_VALUE);
-        String first = request.verb().columns().get(0);
+        long limit = request.limit();
+        String first = request.spec().columns().get(0);
         return rows.size() <= limit
                 ? rows
                 : rows.stream()

@@ -2,6 +2,7 @@ package io.corduroy.server.operation;
 
 import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminVerb;
+import io.corduroy.protocol.VerbSpec;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -64,7 +65,7 @@ final class PartitionedRows {
                         .filter(detail -> !detail.isEmpty())
                         .findFirst()
                         .orElse(""));
-        row.keySet().retainAll(verb.columns());
+        row.keySet().retainAll(VerbSpec.of(verb).columns());
         return row;
     }
 

@@ -3,6 +3,7 @@ package io.corduroy.server.operation;
 import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.VerbSpec;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -50,7 +51,7 @@ final class TraceRows {
 
     private static Map<String, String> unknown(String detail) {
         Map<String, String> row = new LinkedHashMap<>();
-        AdminVerb.MESSAGE_TRACE.columns().forEach(column -> row.put(column, ""));
+        VerbSpec.of(AdminVerb.MESSAGE_TRACE).columns().forEach(column -> row.put(column, ""));
         row.put(AdminColumn.EVENT.key(), "unknown");
         row.put(AdminColumn.DETAIL.key(), detail);
         return row;

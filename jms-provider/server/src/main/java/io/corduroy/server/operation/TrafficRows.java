@@ -1,6 +1,5 @@
 package io.corduroy.server.operation;
 
-import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminRequest;
 import java.util.Comparator;
@@ -29,7 +28,7 @@ final class TrafficRows {
                 AdminColumn.USER);
         return producers.stream()
                 .sorted(by(AdminColumn.NAME).thenComparing(row -> -PartitionedRows.rate(row, AdminColumn.SEND_RATE)))
-                .limit(request.count(AdminArgument.LIMIT).orElse(Long.MAX_VALUE))
+                .limit(request.limit())
                 .map(row -> withOrigin(row, connections.getOrDefault(row.getOrDefault(CONNECTION, ""), Map.of())))
                 .toList();
     }
@@ -51,7 +50,7 @@ final class TrafficRows {
     static List<Map<String, String>> mergeUsers(AdminRequest request, List<Map<String, String>> rows) {
         return PartitionedRows.mergeBy(rows, AdminColumn.USER).stream()
                 .sorted(by(AdminColumn.USER))
-                .limit(request.count(AdminArgument.LIMIT).orElse(Long.MAX_VALUE))
+                .limit(request.limit())
                 .toList();
     }
 

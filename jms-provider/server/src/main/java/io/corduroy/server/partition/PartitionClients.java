@@ -7,7 +7,6 @@ import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.server.access.NodeAccess;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -102,9 +101,9 @@ final class PartitionClients {
                 && (command instanceof ClientFrame.Attach
                         || command instanceof ClientFrame.Resumed
                         || (command instanceof ClientFrame.Admin admin
-                                && Arrays.stream(AdminVerb.values())
-                                        .anyMatch(verb ->
-                                                verb.isReadOnly() && verb.key().equals(admin.verb()))));
+                                && AdminVerb.find(admin.verb())
+                                        .filter(AdminVerb::isReadOnly)
+                                        .isPresent()));
     }
 
     /** Sends all clients away although this engine goes on leading. They keep their state, as after a lost link. */

@@ -17,6 +17,7 @@ import io.corduroy.metadata.MetadataRecord.Upgraded;
 import io.corduroy.metadata.NodeReleases;
 import io.corduroy.metadata.PartitionCounts;
 import io.corduroy.metadata.Zones;
+import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.InvalidArgumentException;
 import io.corduroy.replication.Release;
@@ -85,7 +86,7 @@ class ClusterAdminTest {
         for (int i = 0; i < arguments.length; i += 2) {
             named.put(arguments[i], arguments[i + 1]);
         }
-        return desk.administer(verb.parse(named));
+        return desk.administer(AdminRequest.parse(verb, named));
     }
 
     @Test

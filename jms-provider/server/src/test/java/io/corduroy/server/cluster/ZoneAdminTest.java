@@ -11,6 +11,7 @@ import io.corduroy.metadata.ClusterSettings;
 import io.corduroy.metadata.MetadataRecord;
 import io.corduroy.metadata.NodeReleases;
 import io.corduroy.metadata.Zones;
+import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.InvalidArgumentException;
 import io.corduroy.server.cluster.ClusterHealth.PartitionHealth;
@@ -72,7 +73,7 @@ class ZoneAdminTest {
     private List<Map<String, String>> ask(AdminVerb verb, Map<String, String> arguments)
             throws InvalidArgumentException {
         return new ClusterAdmin(this::image, this::health, proposed::add, timeout -> {})
-                .administer(verb.parse(arguments))
+                .administer(AdminRequest.parse(verb, arguments))
                 .getNow(List.of());
     }
 

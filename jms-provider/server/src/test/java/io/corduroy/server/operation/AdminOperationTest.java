@@ -29,7 +29,9 @@ class AdminOperationTest {
         broker.cutAfter = frame ->
                 frame instanceof ClientFrame.Admin admin && admin.verb().equals(verb.key()) && !cut.getAndSet(true);
 
-        execute(verb, verb == AdminVerb.MESSAGE_MOVE ? Map.of("from", "orders", "to", "other") : Map.of("name", "orders"));
+        execute(
+                verb,
+                verb == AdminVerb.MESSAGE_MOVE ? Map.of("from", "orders", "to", "other") : Map.of("name", "orders"));
 
         assertThat(failures).extracting(Failure::kind).containsExactly(Failure.Kind.OUTCOME_UNKNOWN);
         assertThat(failures.get(0).text()).containsOnlyOnce("may be partly done and can be repeated");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.client.AdminConnection;
 import io.corduroy.protocol.AdminVerb;
+import io.corduroy.protocol.VerbSpec;
 import io.corduroy.protocol.stream.Streams;
 import jakarta.jms.BytesMessage;
 import jakarta.jms.Connection;
@@ -110,7 +111,12 @@ class StreamSeekTest {
             long startNs = System.nanoTime();
             assertThat(connection.administer(
                             AdminVerb.MESSAGE_TRACE,
-                            Map.of(AdminVerb.MESSAGE_TRACE.required().get(0).key(), ids.get(i))))
+                            Map.of(
+                                    VerbSpec.of(AdminVerb.MESSAGE_TRACE)
+                                            .required()
+                                            .get(0)
+                                            .key(),
+                                    ids.get(i))))
                     .anyMatch(row -> row.containsValue("sent"));
             ms[i] = msSince(startNs);
         }

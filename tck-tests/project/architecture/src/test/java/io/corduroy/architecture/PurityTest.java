@@ -31,7 +31,7 @@ class PurityTest {
         "io.corduroy.metadata..",
         "io.corduroy.broker..",
         "io.corduroy.client.engine..",
-"io.corduroy.server.operation"
+        "io.corduroy.server.operation"
     };
 
     private static final DescribedPredicate<JavaClass> HARMLESS =

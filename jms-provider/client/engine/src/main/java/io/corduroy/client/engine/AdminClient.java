@@ -6,6 +6,7 @@ import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.InvalidArgumentException;
+import io.corduroy.protocol.VerbSpec;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -27,7 +28,7 @@ public final class AdminClient {
             AdminVerb verb,
             Map<String, String> arguments,
             Completion<List<Map<String, String>>> completion) {
-        if (verb.isOfCluster()) {
+        if (VerbSpec.of(verb).isOfCluster()) {
             engine.admin(
                     0,
                     verb.key(),
@@ -36,7 +37,7 @@ public final class AdminClient {
             return;
         }
         try {
-            whenConnected(engine, verb.parse(arguments), completion);
+            whenConnected(engine, AdminRequest.parse(verb, arguments), completion);
         } catch (InvalidArgumentException e) {
             completion.onFailed(Failure.invalid(String.valueOf(e.getMessage())));
         }
@@ -61,8 +62,9 @@ public final class AdminClient {
     private static void whenConnected(
             ClientEngine engine, AdminRequest request, Completion<List<Map<String, String>>> completion) {
         if (!engine.isConnected()) {
-            // A request to the service would fail at once. One to a partition waits for the reconnect, so send that first.
-            int partition = request.verb()
+            // A request to the service would fail at once. One to a partition waits for the reconnect, so send that
+            // first.
+            int partition = request.spec()
                     .destinationArgument()
                     .map(request::required)
                     .map(engine::partitionOfName)

@@ -2,15 +2,10 @@ package io.corduroy.client.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-
-
-import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame;
-import io.corduroy.protocol.operation.OperationCall;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -50,8 +45,6 @@ class InterruptedChangesTest extends EngineFixture {
 
         assertPartlyDone();
     }
-
-    
 
     @Test
     void aRepeatedUnsubscribeThatFindsNothingHasSucceeded() {

@@ -3,6 +3,7 @@ package io.corduroy.faults.cluster;
 import io.corduroy.client.AdminConnection;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.Origin;
+import io.corduroy.protocol.VerbSpec;
 import jakarta.jms.Connection;
 import jakarta.jms.Destination;
 import jakarta.jms.JMSException;
@@ -172,7 +173,7 @@ final class OperationCases {
     private Case fork() throws JMSException {
         fillQueue(Map.of());
         String target = name + ".fork";
-        String argument = AdminVerb.QUEUE_FORK.required().get(1).key();
+        String argument = VerbSpec.of(AdminVerb.QUEUE_FORK).required().get(1).key();
         return of(AdminVerb.QUEUE_FORK, Map.of(argument, target), MISSING, ALL, on -> on.depth(target));
     }
 

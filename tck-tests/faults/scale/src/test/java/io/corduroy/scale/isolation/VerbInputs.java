@@ -74,6 +74,7 @@ import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.MessageAddress;
+import io.corduroy.protocol.VerbSpec;
 import jakarta.jms.Connection;
 import jakarta.jms.Destination;
 import jakarta.jms.JMSContext;
@@ -221,7 +222,7 @@ final class VerbInputs implements Catalogue {
                                 "most users",
                                 VerbInputs::mostUsers,
                                 Stream.of(AdminVerb.values())
-                                        .filter(AdminVerb::isOfUsers)
+                                        .filter(verb -> VerbSpec.of(verb).isOfUsers())
                                         .toArray(AdminVerb[]::new))
                         .withSettings(
                                 "login.users="
@@ -276,10 +277,10 @@ final class VerbInputs implements Catalogue {
                 List.of("9".repeat(TEXT_BYTES), "1,".repeat(TEXT_BYTES / 2) + "1", "*".repeat(TEXT_BYTES - 1) + "x");
         for (AdminVerb verb : verbs) {
             Map<String, String> plausible = new LinkedHashMap<>();
-            verb.required().forEach(argument -> plausible.put(argument.key(), "1"));
+            VerbSpec.of(verb).required().forEach(argument -> plausible.put(argument.key(), "1"));
             List<String> keys = new ArrayList<>(plausible.keySet());
-            verb.optional().forEach(argument -> keys.add(argument.key()));
-            keys.addAll(verb.takesSettings() ? DestinationSetting.keys() : List.of());
+            VerbSpec.of(verb).optional().forEach(argument -> keys.add(argument.key()));
+            keys.addAll(VerbSpec.of(verb).takesSettings() ? DestinationSetting.keys() : List.of());
             keys.add("unknown".repeat(100));
             for (int i = 0; i < keys.size() * Target.size(1, texts.size()); i++) {
                 Map<String, String> arguments = new LinkedHashMap<>(plausible);
@@ -289,7 +290,7 @@ final class VerbInputs implements Catalogue {
                     calls.post(AdminCalls.path(verb), AdminCalls.json(arguments));
                 }
             }
-            if (verb.isOfCluster() && verb.required().isEmpty()) {
+            if (VerbSpec.of(verb).isOfCluster() && VerbSpec.of(verb).required().isEmpty()) {
                 calls.flood(CALLERS, verb);
             }
         }
@@ -299,7 +300,9 @@ final class VerbInputs implements Catalogue {
     private static void mostUsers(Target target, AdminCalls calls) throws Exception {
         longestArguments(
                 calls,
-                Stream.of(AdminVerb.values()).filter(AdminVerb::isOfUsers).toList());
+                Stream.of(AdminVerb.values())
+                        .filter(verb -> VerbSpec.of(verb).isOfUsers())
+                        .toList());
         String name = "u".repeat(240);
         calls.must(AdminVerb.USER_ADD, "name", name, "password", "p", "scram", "true");
         int added = untilRefused(

@@ -5,6 +5,7 @@ import io.corduroy.log.sim.SimulatedCrash;
 import io.corduroy.log.storage.Storage;
 import io.corduroy.metadata.MetadataRecord;
 import io.corduroy.metadata.PartitionCounts;
+import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.InvalidArgumentException;
 import io.corduroy.replication.ReplicaConfig;
@@ -132,7 +133,7 @@ final class MachineProcess extends SimulatedProcess implements ClusterEnvironmen
         whenAwake(() -> loopFor(0).happen(() -> {
             try {
                 asked.desk()
-                        .administer(verb.parse(arguments))
+                        .administer(AdminRequest.parse(verb, arguments))
                         .thenRun(() -> cluster.totals().count("commands done"));
             } catch (InvalidArgumentException e) {
                 cluster.totals().count("commands refused");

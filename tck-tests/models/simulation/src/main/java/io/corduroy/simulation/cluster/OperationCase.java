@@ -6,6 +6,7 @@ import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.SubscriptionSpec;
+import io.corduroy.protocol.VerbSpec;
 import io.corduroy.simulation.history.Outcome;
 import io.corduroy.simulation.script.Publisher;
 import io.corduroy.simulation.script.ScriptedConnection;
@@ -98,7 +99,14 @@ final class OperationCase {
             case FORK ->
                 filled(() -> operate(
                         AdminVerb.QUEUE_FORK,
-                        Map.of("name", a, AdminVerb.QUEUE_FORK.required().get(1).key(), b),
+                        Map.of(
+                                "name",
+                                a,
+                                VerbSpec.of(AdminVerb.QUEUE_FORK)
+                                        .required()
+                                        .get(1)
+                                        .key(),
+                                b),
                         full,
                         "{a=" + MESSAGES + ", b=" + MESSAGES + "}"));
             case SUBSCRIBE ->

@@ -1,6 +1,5 @@
 package io.corduroy.simulation.kafka;
 
-import io.corduroy.server.operation.AdminOperation;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
@@ -8,6 +7,7 @@ import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.QueueLayout;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.server.operation.AdminOperation;
 import io.corduroy.simulation.records.Cleanup;
 import io.corduroy.simulation.records.PartitionModel;
 import io.corduroy.simulation.script.ScriptedConnection;
