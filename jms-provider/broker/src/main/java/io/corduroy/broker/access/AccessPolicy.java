@@ -1,5 +1,7 @@
 package io.corduroy.broker.access;
 
+import io.corduroy.protocol.AdminVerb;
+import io.corduroy.protocol.frame.Row;
 import io.corduroy.protocol.AdminColumn;
 import java.util.ArrayList;
 import java.util.List;
@@ -87,20 +89,13 @@ public record AccessPolicy(long version, boolean enforced, List<Entry> entries, 
     /** The result of {@code acl list}. */
     public List<Map<String, String>> rows() {
         return entries.stream()
-                .map(entry -> Map.of(
-                        AdminColumn.PRINCIPAL.key(),
-                        entry.principal(),
-                        AdminColumn.RULE.key(),
-                        entry.rule(),
-                        AdminColumn.RULE_VALUE.key(),
-                        entry.value()))
+                .<Map<String, String>>map(entry -> new Row(AdminVerb.ACL_LIST).set(AdminColumn.PRINCIPAL, entry.principal()).set(AdminColumn.RULE, entry.rule()).set(AdminColumn.RULE_VALUE, entry.value()))
                 .toList();
     }
 
     /** The result of {@code acl status} and of every change. */
     public List<Map<String, String>> status() {
-        return List.of(Map.of(
-                AdminColumn.ENFORCEMENT.key(), enforcement(), AdminColumn.RULES.key(), String.valueOf(entries.size())));
+        return List.of(new Row(AdminVerb.ACL_STATUS).set(AdminColumn.ENFORCEMENT, enforcement()).set(AdminColumn.RULES, entries.size()));
     }
 
     /** The form in which a partition gives its policy to a node. */

@@ -111,7 +111,7 @@ public final class VerbRules {
     }
 
     private static DestinationName named(Kind kind, Map<String, String> row, AdminColumn column) {
-        return new DestinationName(kind, row.getOrDefault(column.key(), ""));
+        return new DestinationName(kind, column.textIn(row));
     }
 
     private static GroupView group(AdminRequest request) {

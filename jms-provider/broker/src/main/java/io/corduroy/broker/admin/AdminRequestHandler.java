@@ -1,5 +1,6 @@
 package io.corduroy.broker.admin;
 
+import io.corduroy.protocol.frame.Row;
 import io.corduroy.broker.access.LoginTable;
 import io.corduroy.broker.access.Permissions;
 import io.corduroy.broker.attachment.AttachedClient;
@@ -283,10 +284,7 @@ public final class AdminRequestHandler {
             public void done(String location, List<Long> endPositions) {
                 List<Map<String, String>> rows = new ArrayList<>();
                 for (long end : endPositions) {
-                    rows.add(Map.of(
-                            AdminColumn.PARTITION.key(), String.valueOf(rows.size() + 1),
-                            AdminColumn.END_POSITION.key(), String.valueOf(end),
-                            AdminColumn.DIRECTORY.key(), location));
+                    rows.add(new Row(call.verb()).set(AdminColumn.PARTITION, rows.size() + 1L).set(AdminColumn.END_POSITION, end).set(AdminColumn.DIRECTORY, location));
                 }
                 call.respond(rows);
             }

@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** Formats metrics as rows for administrators. Nothing is counted twice; depth is what subscriptions still need. */
+/** Formats the metrics of destinations, subscriptions and the partition as rows. A row takes only the columns of its verb. */
 public final class AdminTables {
     private final int partition;
     private final PartitionState state;
@@ -47,40 +47,34 @@ public final class AdminTables {
         fsyncs += fsynced ? 1 : 0;
     }
 
-    /** A row with exactly the columns of the verb; what is not known here is empty. */
-    static Row row(AdminVerb verb, Map<AdminColumn, String> cells) {
-        Row row = new Row(verb);
-        cells.forEach((column, text) -> row.set(column.key(), text));
-        return row;
-    }
+    
 
     /** With the totals of all its subscriptions. */
     Map<String, String> destination(
             AdminVerb verb, Destination destination, SubscriptionTotals totals, long oldestMs, long wallClockMs) {
-        Map<AdminColumn, String> cells = new LinkedHashMap<>();
-        cells.put(AdminColumn.NAME, destination.name().name());
-        cells.put(AdminColumn.KIND, kind(destination.name().kind()));
-        cells.put(AdminColumn.PARTITION, destination.isOnlyLayoutOn(partition) ? "" : Integer.toString(partition));
-        cells.put(AdminColumn.MESSAGES, text(destination.scheduledCount() + totals.messages));
-        cells.put(AdminColumn.BYTES, destination.hasCountedBytes() ? Long.toString(destination.waitingBytes()) : "");
-        cells.put(AdminColumn.IN_FLIGHT, text(totals.inFlight));
-        cells.put(AdminColumn.DELAYED, text(destination.scheduledCount() + totals.delayed));
-        cells.put(AdminColumn.CONSUMERS, text(totals.consumers));
-        cells.put(AdminColumn.SUBSCRIPTIONS, Integer.toString(destination.subscriptionCount()));
-        cells.put(AdminColumn.OLDEST_MS, age(oldestMs, wallClockMs));
-        cells.put(AdminColumn.RETAINED, Long.toString(destination.retainedCount()));
-        cells.put(AdminColumn.RETAINED_BYTES, Long.toString(destination.retainedBytes()));
+        Row row = new Row(verb);
+        row.set(AdminColumn.NAME, destination.name().name());
+        row.set(AdminColumn.KIND, kind(destination.name().kind()));
+        row.set(AdminColumn.PARTITION, destination.isOnlyLayoutOn(partition) ? "" : Integer.toString(partition));
+        row.set(AdminColumn.MESSAGES, destination.scheduledCount() + totals.messages);
+        row.set(AdminColumn.BYTES, destination.hasCountedBytes() ? Long.toString(destination.waitingBytes()) : "");
+        row.set(AdminColumn.IN_FLIGHT, totals.inFlight);
+        row.set(AdminColumn.DELAYED, destination.scheduledCount() + totals.delayed);
+        row.set(AdminColumn.CONSUMERS, totals.consumers);
+        row.set(AdminColumn.SUBSCRIPTIONS, destination.subscriptionCount());
+        row.set(AdminColumn.OLDEST_MS, age(oldestMs, wallClockMs));
+        row.set(AdminColumn.RETAINED, destination.retainedCount());
+        row.set(AdminColumn.RETAINED_BYTES, destination.retainedBytes());
         DestinationCounters traffic = destination.traffic();
-        cells.put(AdminColumn.SENT, Long.toString(traffic.sent()));
-        cells.put(AdminColumn.ACKNOWLEDGED, Long.toString(traffic.acknowledged()));
-        cells.put(AdminColumn.REDELIVERED, Long.toString(traffic.redelivered()));
-        cells.put(AdminColumn.EXPIRED, Long.toString(traffic.expired()));
-        cells.put(AdminColumn.DEAD_LETTERED, Long.toString(traffic.deadLettered()));
-        cells.put(AdminColumn.DROPPED, Long.toString(traffic.dropped()));
-        cells.put(AdminColumn.BLOCKED_PRODUCERS, Integer.toString(destination.blockedProducerCount()));
-        putUse(verb, cells, destination.usedMs(), totals.consumers > 0, wallClockMs);
-        Row row = row(verb, cells);
-        row.set(AdminColumn.PAUSED.key(), String.valueOf(destination.settings().paused()));
+        row.set(AdminColumn.SENT, traffic.sent());
+        row.set(AdminColumn.ACKNOWLEDGED, traffic.acknowledged());
+        row.set(AdminColumn.REDELIVERED, traffic.redelivered());
+        row.set(AdminColumn.EXPIRED, traffic.expired());
+        row.set(AdminColumn.DEAD_LETTERED, traffic.deadLettered());
+        row.set(AdminColumn.DROPPED, traffic.dropped());
+        row.set(AdminColumn.BLOCKED_PRODUCERS, destination.blockedProducerCount());
+        putUse(verb, row, destination.usedMs(), totals.consumers > 0, wallClockMs);
+        row.set(AdminColumn.PAUSED, destination.settings().paused());
         if (row.containsKey(DestinationSetting.MAX_DELIVERIES.key())) { // lists have no other setting
             destination.settings().toMap().forEach(row::set);
             rules.describe(destination, row);
@@ -89,31 +83,29 @@ public final class AdminTables {
     }
 
     Map<String, String> subscription(AdminVerb verb, Subscription subscription, long oldestMs, long wallClockMs) {
-        Map<AdminColumn, String> cells = new LinkedHashMap<>();
-        cells.put(AdminColumn.TOPIC, subscription.destination().name().name());
-        cells.put(AdminColumn.SUBSCRIPTION, subscription.spec().name());
-        cells.put(AdminColumn.CLIENT_ID, subscription.spec().clientId());
-        cells.put(AdminColumn.KIND, words(subscription.spec().kind().name()));
-        cells.put(AdminColumn.SELECTOR, subscription.selectorText());
-        cells.put(AdminColumn.NO_LOCAL, String.valueOf(subscription.spec().noLocal()));
-        cells.put(AdminColumn.PARTITION, Integer.toString(partition));
+        Row row = new Row(verb);
+        row.set(AdminColumn.TOPIC, subscription.destination().name().name());
+        row.set(AdminColumn.SUBSCRIPTION, subscription.spec().name());
+        row.set(AdminColumn.CLIENT_ID, subscription.spec().clientId());
+        row.set(AdminColumn.KIND, words(subscription.spec().kind().name()));
+        row.set(AdminColumn.SELECTOR, subscription.selectorText());
+        row.set(AdminColumn.NO_LOCAL, subscription.spec().noLocal());
+        row.set(AdminColumn.PARTITION, partition);
         SubscriptionTotals totals = SubscriptionTotals.of(List.of(subscription), wallClockMs);
-        cells.put(AdminColumn.MESSAGES, text(totals.messages));
-        cells.put(AdminColumn.DELAYED, text(totals.delayed));
-        cells.put(AdminColumn.IN_FLIGHT, text(totals.inFlight));
-        cells.put(AdminColumn.CONSUMERS, text(totals.consumers));
-        cells.put(AdminColumn.OLDEST_MS, age(oldestMs, wallClockMs));
-        putUse(verb, cells, subscription.usedMs(), totals.consumers > 0, wallClockMs);
-        return row(verb, cells);
+        row.set(AdminColumn.MESSAGES, totals.messages);
+        row.set(AdminColumn.DELAYED, totals.delayed);
+        row.set(AdminColumn.IN_FLIGHT, totals.inFlight);
+        row.set(AdminColumn.CONSUMERS, totals.consumers);
+        row.set(AdminColumn.OLDEST_MS, age(oldestMs, wallClockMs));
+        putUse(verb, row, subscription.usedMs(), totals.consumers > 0, wallClockMs);
+        return row;
     }
 
     private void putUse(
-            AdminVerb verb, Map<AdminColumn, String> cells, long usedMs, boolean hasConsumers, long wallClockMs) {
-        cells.put(AdminColumn.IDLE_MS, text(hasConsumers ? 0 : state.uses().idleMs(usedMs)));
+            AdminVerb verb, Row row, long usedMs, boolean hasConsumers, long wallClockMs) {
+        row.set(AdminColumn.IDLE_MS, hasConsumers ? 0 : state.uses().idleMs(usedMs));
         if (!verb.isList() && (hasConsumers || state.uses().isKnown(usedMs))) {
-            cells.put(
-                    AdminColumn.LAST_USED,
-                    ReplayPoint.textOf(
+            row.set(AdminColumn.LAST_USED, ReplayPoint.textOf(
                             hasConsumers
                                     ? wallClockMs
                                     : wallClockMs - state.uses().idleMs(usedMs)));
@@ -121,33 +113,24 @@ public final class AdminTables {
     }
 
     List<Map<String, String>> diagnosis(Destination queue, long nowMs) {
-        return QueueDiagnosis.of(delivery(queue.subscriptions().get(0)), nowMs).stream()
-                .<Map<String, String>>map(finding -> {
-                    Map<AdminColumn, String> cells = new LinkedHashMap<>();
-                    cells.put(AdminColumn.PARTITION, Integer.toString(partition));
-                    cells.put(AdminColumn.REASON, finding.reason());
-                    cells.put(AdminColumn.MESSAGES, Long.toString(finding.messages()));
-                    cells.put(AdminColumn.DETAIL, finding.detail());
-                    return row(AdminVerb.QUEUE_DIAGNOSE, cells);
-                })
+        return QueueDiagnosis.of(dispatcher.of(queue.subscriptions().get(0)), nowMs).stream()
+                .<Map<String, String>>map(finding -> new Row(AdminVerb.QUEUE_DIAGNOSE)
+                        .set(AdminColumn.PARTITION, partition)
+                        .set(AdminColumn.REASON, finding.reason())
+                        .set(AdminColumn.MESSAGES, finding.messages())
+                        .set(AdminColumn.DETAIL, finding.detail()))
                 .toList();
     }
 
     Map<String, String> affected(AdminVerb verb, long count) {
-        return row(verb, Map.of(AdminColumn.AFFECTED, Long.toString(count)));
+        return new Row(verb).set(AdminColumn.AFFECTED, count);
     }
 
     Map<String, String> moved(AdminVerb verb, long count, long skipped, String detail) {
-        return row(
-                verb,
-                Map.of(
-                        AdminColumn.AFFECTED,
-                        Long.toString(count),
-                        AdminColumn.SKIPPED,
-                        text(skipped),
-                        AdminColumn.DETAIL,
-                        detail));
+        return new Row(verb).set(AdminColumn.AFFECTED, count).set(AdminColumn.SKIPPED, skipped).set(AdminColumn.DETAIL, detail);
     }
+
+    
 
     /** The shell supplies the busy times and the node's number. */
     Map<String, String> partition(AdminVerb verb, Map<AdminColumn, String> busyTimes) {
@@ -165,27 +148,25 @@ public final class AdminTables {
                 consumers.merge(subscription.destination().name(), open, Long::sum);
             }
         });
-        Map<AdminColumn, String> cells = new LinkedHashMap<>(busyTimes);
-        cells.put(AdminColumn.PARTITION, Integer.toString(partition));
-        cells.put(AdminColumn.EPOCH, Long.toString(state.epoch()));
-        cells.put(
-                AdminColumn.START_POSITION,
-                Long.toString(segments.isEmpty() ? 0 : segments.get(0).basePosition()));
-        cells.put(AdminColumn.COMMIT_POSITION, Long.toString(log.appliedPosition()));
-        cells.put(AdminColumn.END_POSITION, Long.toString(log.endPosition()));
-        cells.put(AdminColumn.SEGMENTS, Integer.toString(segments.size()));
-        cells.put(AdminColumn.LIVE_BYTES, Long.toString((long) liveBytes));
-        cells.put(AdminColumn.BATCHES, Long.toString(batches));
-        cells.put(AdminColumn.FSYNCS, Long.toString(fsyncs));
-        cells.put(AdminColumn.SENT, Long.toString(state.traffic().sent()));
-        cells.put(AdminColumn.ACKNOWLEDGED, Long.toString(state.traffic().acknowledged()));
-        cells.put(AdminColumn.DESTINATIONS, Integer.toString(queuePartitionCount()));
-        cells.put(AdminColumn.MESSAGES, Long.toString(messages[0]));
-        cells.put(AdminColumn.CLIENTS, Long.toString(externalClients()));
-        cells.put(AdminColumn.CONSUMERS, Long.toString(distinctConsumers(consumers)));
-        cells.put(
-                AdminColumn.TRANSACTIONS, Integer.toString(state.transactions().size()));
-        return row(verb, cells);
+        Row row = new Row(verb);
+busyTimes.forEach(row::set);
+        row.set(AdminColumn.PARTITION, partition);
+        row.set(AdminColumn.EPOCH, state.epoch());
+        row.set(AdminColumn.START_POSITION, segments.isEmpty() ? 0 : segments.get(0).basePosition());
+        row.set(AdminColumn.COMMIT_POSITION, log.appliedPosition());
+        row.set(AdminColumn.END_POSITION, log.endPosition());
+        row.set(AdminColumn.SEGMENTS, segments.size());
+        row.set(AdminColumn.LIVE_BYTES, (long) liveBytes);
+        row.set(AdminColumn.BATCHES, batches);
+        row.set(AdminColumn.FSYNCS, fsyncs);
+        row.set(AdminColumn.SENT, state.traffic().sent());
+        row.set(AdminColumn.ACKNOWLEDGED, state.traffic().acknowledged());
+        row.set(AdminColumn.DESTINATIONS, queuePartitionCount());
+        row.set(AdminColumn.MESSAGES, messages[0]);
+        row.set(AdminColumn.CLIENTS, externalClients());
+        row.set(AdminColumn.CONSUMERS, distinctConsumers(consumers));
+        row.set(AdminColumn.TRANSACTIONS, state.transactions().size());
+        return row;
     }
 
     /** A consumer is open on every partition of its destination, and counts once. */
@@ -210,14 +191,9 @@ public final class AdminTables {
         return row;
     }
 
-    /** Most cells of a long list are zero, and share one string. */
-    static String text(long number) {
-        return number == 0 ? "0" : Long.toString(number);
-    }
+    
 
-    private SubscriptionDelivery delivery(Subscription subscription) {
-        return dispatcher.of(subscription);
-    }
+    
 
     private static String age(long oldestMs, long wallClockMs) {
         return oldestMs == OldestMessageSearch.NONE ? "" : Long.toString(Math.max(0, wallClockMs - oldestMs));

@@ -1,5 +1,6 @@
 package io.corduroy.broker.admin;
 
+import io.corduroy.protocol.frame.Row;
 import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.connection.AttachedClients;
 import io.corduroy.broker.delivery.Consumer;
@@ -32,7 +33,7 @@ record ClientTables(int partition, AttachedClients clients, LongSupplier clockMs
                 return "";
             }
 
-            /** All count as one: the limit applies after the rows of all nodes are merged and searched. */
+            /** All rows count as one toward the limit, which applies only after the rows of all nodes are merged and searched. */
             @Override
             public Object identity(AttachedClient item) {
                 return this;
@@ -52,23 +53,20 @@ record ClientTables(int partition, AttachedClients clients, LongSupplier clockMs
 
     Map<String, String> connection(AttachedClient client) {
         List<Consumer> consumers = consumersOf(client);
-        Map<AdminColumn, String> cells = cellsOf(client);
-        cells.put(AdminColumn.STATUS, client.connected ? "connected" : "reconnecting");
+        Row row = rowOf(AdminVerb.CONNECTION_LIST, client);
+        row.set(AdminColumn.STATUS, client.connected ? "connected" : "reconnecting");
         if (client.hasTraffic()) {
-            cells.putAll(TrafficTables.cellsOf(client.traffic(), clockMs.getAsLong()));
+            TrafficTables.setTraffic(row, client.traffic(), clockMs.getAsLong());
         }
-        cells.put(
-                AdminColumn.IN_FLIGHT,
-                String.valueOf(consumers.stream().mapToLong(Consumer::heldCount).sum()));
-        Map<String, String> row = new LinkedHashMap<>(AdminTables.row(AdminVerb.CONNECTION_LIST, cells));
-        // Numbers instead of a count: a consumer of a partitioned queue is open on several partitions.
-        row.put(
-                AdminColumn.CONSUMER.key(),
+        row.set(AdminColumn.IN_FLIGHT, consumers.stream().mapToLong(Consumer::heldCount).sum());
+        // The consumers' IDs instead of their count, because a consumer of a partitioned queue is open on several partitions.
+Map<String, String> withConsumers = new LinkedHashMap<>(row);
+withConsumers.put(AdminColumn.CONSUMER.key(),
                 consumers.stream()
                         .filter(each -> !each.isClosed() && isOnFirstQueuePartition(each))
                         .map(each -> String.valueOf(each.id()))
                         .collect(Collectors.joining(",")));
-        return row;
+return withConsumers;
     }
 
     /** On the other partitions of an explicit layout, the same consumer has other numbers. */
@@ -122,25 +120,23 @@ record ClientTables(int partition, AttachedClients clients, LongSupplier clockMs
 
     private Map<String, String> consumer(
             AttachedClient client, Consumer consumer, Destination destination, long nowMs) {
-        Map<AdminColumn, String> cells = cellsOf(client);
-        cells.put(AdminColumn.NAME, destination.name().name());
-        cells.put(AdminColumn.KIND, AdminTables.kind(destination.name().kind()));
-        cells.put(AdminColumn.CONSUMER, String.valueOf(consumer.id()));
-        cells.put(AdminColumn.SELECTOR, consumer.selectorText());
+        Row row = rowOf(AdminVerb.CONSUMER_LIST, client);
+        row.set(AdminColumn.NAME, destination.name().name());
+        row.set(AdminColumn.KIND, AdminTables.kind(destination.name().kind()));
+        row.set(AdminColumn.CONSUMER, consumer.id());
+        row.set(AdminColumn.SELECTOR, consumer.selectorText());
         if (!destination.settings().layout().isEmpty()) {
-            cells.put(
-                    AdminColumn.STREAM_PARTITION,
-                    String.valueOf(destination.name().queuePartition()));
+            row.set(AdminColumn.STREAM_PARTITION, destination.name().queuePartition());
         }
         SubscriptionDelivery delivery = consumer.delivery();
         if (delivery != null && !destination.isQueue()) {
-            cells.put(AdminColumn.SUBSCRIPTION, delivery.subscription().spec().name());
-            cells.put(AdminColumn.SELECTOR, delivery.subscription().selectorText());
+            row.set(AdminColumn.SUBSCRIPTION, delivery.subscription().spec().name());
+            row.set(AdminColumn.SELECTOR, delivery.subscription().selectorText());
         }
-        cells.put(AdminColumn.STATUS, status(consumer));
-        cells.put(AdminColumn.IN_FLIGHT, String.valueOf(consumer.heldCount()));
-        cells.put(AdminColumn.HELD_MS, consumer.heldCount() == 0 ? "" : String.valueOf(consumer.heldMs(nowMs)));
-        return AdminTables.row(AdminVerb.CONSUMER_LIST, cells);
+        row.set(AdminColumn.STATUS, status(consumer));
+        row.set(AdminColumn.IN_FLIGHT, consumer.heldCount());
+        row.set(AdminColumn.HELD_MS, consumer.heldCount() == 0 ? "" : String.valueOf(consumer.heldMs(nowMs)));
+        return row;
     }
 
     private static String status(Consumer consumer) {
@@ -157,13 +153,13 @@ record ClientTables(int partition, AttachedClients clients, LongSupplier clockMs
         return delivery != null && delivery.isStandby(consumer) ? "standby" : "active";
     }
 
-    private Map<AdminColumn, String> cellsOf(AttachedClient client) {
-        Map<AdminColumn, String> cells = new LinkedHashMap<>();
-        cells.put(AdminColumn.CONNECTION, client.instance.toString());
-        cells.put(AdminColumn.CLIENT_ID, client.info.clientId());
-        cells.put(AdminColumn.USER, client.info.user());
-        cells.put(AdminColumn.PARTITION, String.valueOf(partition));
-        return cells;
+    private Row rowOf(AdminVerb verb, AttachedClient client) {
+Row row = new Row(verb);
+        row.set(AdminColumn.CONNECTION, client.instance.toString());
+        row.set(AdminColumn.CLIENT_ID, client.info.clientId());
+        row.set(AdminColumn.USER, client.info.user());
+        row.set(AdminColumn.PARTITION, partition);
+        return row;
     }
 
     private static List<Consumer> consumersOf(AttachedClient client) {

@@ -1,5 +1,6 @@
 package io.corduroy.broker.admin;
 
+import io.corduroy.protocol.frame.Row;
 import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.broker.state.destination.Subscription;
 import io.corduroy.protocol.AdminArgument;
@@ -56,30 +57,29 @@ record IdleCandidates(IdleRules rules, AdminRequest request) implements ListQuer
     }
 
     private Optional<Map<String, String>> rowOf(Destination item) {
-        Map<AdminColumn, String> cells =
-                cells(rules.idleMs(item), IdleRules.messagesOf(item), () -> rules.obstacle(request, item));
-        cells.put(AdminColumn.NAME, item.name().name());
-        cells.put(AdminColumn.KIND, AdminTables.kind(item.name().kind()));
-        return item.isDeleted() ? Optional.empty() : Optional.of(AdminTables.row(request.verb(), cells));
+        Row row = idleRow(rules.idleMs(item), IdleRules.messagesOf(item), () -> rules.obstacle(request, item));
+        row.set(AdminColumn.NAME, item.name().name());
+        row.set(AdminColumn.KIND, AdminTables.kind(item.name().kind()));
+        return item.isDeleted() ? Optional.empty() : Optional.of(row);
     }
 
     private Optional<Map<String, String>> rowOf(Subscription item) {
-        Map<AdminColumn, String> cells = cells(rules.idleMs(item), item.depth(), () -> rules.obstacle(request, item));
-        cells.put(AdminColumn.TOPIC, item.destination().name().name());
-        cells.put(AdminColumn.SUBSCRIPTION, item.spec().name());
-        cells.put(AdminColumn.CLIENT_ID, item.spec().clientId());
-        cells.put(AdminColumn.KIND, AdminTables.words(item.spec().kind().name()));
-        return item.isDeleted() ? Optional.empty() : Optional.of(AdminTables.row(request.verb(), cells));
+        Row row = idleRow(rules.idleMs(item), item.depth(), () -> rules.obstacle(request, item));
+        row.set(AdminColumn.TOPIC, item.destination().name().name());
+        row.set(AdminColumn.SUBSCRIPTION, item.spec().name());
+        row.set(AdminColumn.CLIENT_ID, item.spec().clientId());
+        row.set(AdminColumn.KIND, AdminTables.words(item.spec().kind().name()));
+        return item.isDeleted() ? Optional.empty() : Optional.of(row);
     }
 
-    private Map<AdminColumn, String> cells(long idleMs, long messages, Supplier<Optional<String>> obstacle) {
-        Map<AdminColumn, String> cells = new LinkedHashMap<>();
-        cells.put(AdminColumn.IDLE_MS, AdminTables.text(idleMs));
-        cells.put(AdminColumn.MESSAGES, AdminTables.text(messages));
+    private Row idleRow(long idleMs, long messages, Supplier<Optional<String>> obstacle) {
+        Row row = new Row(request.verb());
+        row.set(AdminColumn.IDLE_MS, idleMs);
+        row.set(AdminColumn.MESSAGES, messages);
         if (idleMs >= request.durationMs(AdminArgument.IDLE).orElseThrow()) {
-            cells.put(AdminColumn.DETAIL, obstacle.get().orElse(""));
+            row.set(AdminColumn.DETAIL, obstacle.get().orElse(""));
         }
-        return cells;
+        return row;
     }
 
     /** A transaction may have many sends, so each row gets a step of its own while any is open. */

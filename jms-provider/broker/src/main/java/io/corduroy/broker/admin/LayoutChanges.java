@@ -204,13 +204,8 @@ final class LayoutChanges {
         OptionalInt id = placement.isHome(topic.name())
                 ? OptionalInt.of(topic.id())
                 : QueueLayout.homeIdIn(QueueLayout.idIn(topic.settings().layout()));
-        Row row = AdminTables.row(
-                AdminVerb.TOPIC_LAYOUT,
-                Map.of(
-                        AdminColumn.NAME,
-                        topic.name().name(),
-                        AdminColumn.TOPIC_ID,
-                        id.isPresent() ? String.valueOf(id.getAsInt()) : ""));
+        Row row = new Row(AdminVerb.TOPIC_LAYOUT).set(AdminColumn.NAME, topic.name().name());
+id.ifPresent(number -> row.set(AdminColumn.TOPIC_ID, number));
         row.set(DestinationSetting.STREAM.key(), String.valueOf(topic.settings().stream()));
         row.set(PARTITIONS, String.valueOf(topic.settings().partitions()));
         row.set(LAYOUT, placement.layoutOf(topic.name(), topic.settings()).text());

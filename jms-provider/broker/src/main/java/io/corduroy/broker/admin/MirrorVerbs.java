@@ -1,5 +1,7 @@
 package io.corduroy.broker.admin;
 
+import io.corduroy.protocol.AdminVerb;
+import io.corduroy.protocol.frame.Row;
 import io.corduroy.broker.attachment.RequestRefused;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.storage.MirrorContacts;
@@ -21,12 +23,7 @@ record MirrorVerbs(int partition, Journal journal, MirrorContacts contacts) {
     }
 
     private static Map<String, String> row(MirrorContacts.Status mirror) {
-        Map<String, String> row = new LinkedHashMap<>();
-        row.put(AdminColumn.MIRROR.key(), mirror.id());
-        row.put(AdminColumn.CUT_AGE_MS.key(), Long.toString(mirror.lagMs()));
-        row.put(AdminColumn.LAST_CONTACT_MS.key(), Long.toString(mirror.silentMs()));
-        row.put(AdminColumn.COPYING.key(), Boolean.toString(mirror.copying()));
-        return row;
+        return new Row(AdminVerb.MIRROR_LIST).set(AdminColumn.MIRROR, mirror.id()).set(AdminColumn.CUT_AGE_MS, mirror.lagMs()).set(AdminColumn.LAST_CONTACT_MS, mirror.silentMs()).set(AdminColumn.COPYING, mirror.copying());
     }
 
     void forget(AdminCall call) throws RequestRefused {

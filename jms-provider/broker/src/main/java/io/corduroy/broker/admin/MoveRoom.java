@@ -110,7 +110,7 @@ final class MoveRoom {
     private void onReport(Map<String, String> row, MessageLoad forwarding) {
         Backlog reported = Backlog.parse(target, row);
         if (reported.settings().maxBytes() == 0
-                || !row.getOrDefault(AdminColumn.BYTES.key(), "").isEmpty()) {
+                || !AdminColumn.BYTES.textIn(row).isEmpty()) {
             backlog = reported.plus(forwarding);
             reportsWithoutBytes = 0;
         } else if (++reportsWithoutBytes == MAX_REPORTS_WITHOUT_BYTES) {

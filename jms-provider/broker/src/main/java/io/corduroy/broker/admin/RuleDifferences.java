@@ -74,8 +74,8 @@ public final class RuleDifferences {
                     .forEach(each -> all.add(each.setting().key() + "=" + each.stored()
                             + " differs from the configured " + each.configured() + "; see " + REMEDY));
         }
-        row.set(AdminColumn.SOURCES.key(), report.sources());
-        row.set(AdminColumn.WARNINGS.key(), String.join(". ", all));
+        row.set(AdminColumn.SOURCES, report.sources());
+        row.set(AdminColumn.WARNINGS, String.join(". ", all));
     }
 
     private static List<SettingReport.Difference> unintended(SettingReport report) {

@@ -1,5 +1,6 @@
 package io.corduroy.broker.admin;
 
+import io.corduroy.protocol.frame.Row;
 import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.record.CompactionMark;
 import io.corduroy.broker.state.destination.Destination;
@@ -60,41 +61,39 @@ record StreamTables(StreamReads reads) {
         AdminRequest request = call.request();
         StreamStart at = StreamStart.parse(request.text(AdminArgument.AT).orElse("latest"));
         reads.search(stream, at.isOffset() ? Streams.LATEST : at.value(), (found, timestampMs) -> {
-            Map<AdminColumn, String> cells = cells(stream);
+            Row row = offsets(request.verb(), stream);
             long offset = at.isOffset() ? Math.max(stream.startOffset(), Math.min(found, at.value())) : found;
             if (request.text(AdminArgument.AT).isPresent()) {
-                cells.put(
-                        AdminColumn.OFFSET,
-                        Long.toString(offset == Streams.NOT_FOUND ? stream.stableOffset() : offset));
+                row.set(AdminColumn.OFFSET, offset == Streams.NOT_FOUND ? stream.stableOffset() : offset);
             }
-            call.respond(List.of(AdminTables.row(request.verb(), cells)));
+            call.respond(List.of(row));
         });
     }
 
     private Map<String, String> lag(Subscription subscription) {
-        Map<AdminColumn, String> cells = cells(subscription.destination());
-        cells.put(AdminColumn.SUBSCRIPTION, subscription.spec().name());
-        cells.put(AdminColumn.CLIENT_ID, subscription.spec().clientId());
-        cells.put(AdminColumn.LAG, AdminTables.text(subscription.lag()));
-        cells.put(AdminColumn.CONSUMERS, AdminTables.text(SubscriptionTotals.consumersOf(subscription)));
-        return AdminTables.row(AdminVerb.STREAM_LAG, cells);
+        Row row = offsets(AdminVerb.STREAM_LAG, subscription.destination());
+        row.set(AdminColumn.SUBSCRIPTION, subscription.spec().name());
+        row.set(AdminColumn.CLIENT_ID, subscription.spec().clientId());
+        row.set(AdminColumn.LAG, subscription.lag());
+        row.set(AdminColumn.CONSUMERS, SubscriptionTotals.consumersOf(subscription));
+        return row;
     }
 
-    private Map<AdminColumn, String> cells(Destination stream) {
-        Map<AdminColumn, String> cells = new EnumMap<>(AdminColumn.class);
-        cells.put(AdminColumn.NAME, stream.name().name());
-        cells.put(AdminColumn.STREAM_PARTITION, Integer.toString(stream.name().queuePartition()));
+    private static Row offsets(AdminVerb verb, Destination stream) {
+Row row = new Row(verb);
+        row.set(AdminColumn.NAME, stream.name().name());
+        row.set(AdminColumn.STREAM_PARTITION, stream.name().queuePartition());
 
-        cells.put(AdminColumn.START_OFFSET, Long.toString(stream.startOffset()));
-        cells.put(AdminColumn.END_OFFSET, Long.toString(stream.endOffset()));
-        cells.put(AdminColumn.RETAINED_BYTES, Long.toString(stream.retainedBytes()));
+        row.set(AdminColumn.START_OFFSET, stream.startOffset());
+        row.set(AdminColumn.END_OFFSET, stream.endOffset());
+        row.set(AdminColumn.RETAINED_BYTES, stream.retainedBytes());
         Lane lane = stream.laneIfPresent(Streams.LANE);
-        cells.put(AdminColumn.STORED, Long.toString(lane == null ? 0 : lane.liveCount()));
+        row.set(AdminColumn.STORED, lane == null ? 0 : lane.liveCount());
         if (stream.settings().compacts()) {
             CompactionMark mark = stream.compactionMark();
-            cells.put(AdminColumn.COMPACTED_TO, Long.toString(stream.endOffset() - stream.uncompactedCount()));
-            cells.put(AdminColumn.COMPACTED_AT, mark.passMs() == 0 ? "" : ReplayPoint.textOf(mark.passMs()));
+            row.set(AdminColumn.COMPACTED_TO, stream.endOffset() - stream.uncompactedCount());
+            row.set(AdminColumn.COMPACTED_AT, mark.passMs() == 0 ? "" : ReplayPoint.textOf(mark.passMs()));
         }
-        return cells;
+        return row;
     }
 }

@@ -1,5 +1,6 @@
 package io.corduroy.broker.admin;
 
+import io.corduroy.protocol.frame.Row;
 import io.corduroy.broker.attachment.RequestRefused;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.lane.Lane;
@@ -127,14 +128,6 @@ final class StreamTrims {
 
     private static void respond(Trim trim) {
         Destination stream = trim.stream;
-        trim.call.respond(List.of(AdminTables.row(
-                trim.call.verb(),
-                Map.of(
-                        AdminColumn.NAME, stream.name().name(),
-                        AdminColumn.STREAM_PARTITION,
-                                Integer.toString(stream.name().queuePartition()),
-                        AdminColumn.START_OFFSET, Long.toString(Math.max(stream.startOffset(), trim.offset)),
-                        AdminColumn.END_OFFSET, Long.toString(stream.endOffset()),
-                        AdminColumn.DETAIL, trim.detail))));
+        trim.call.respond(List.of(new Row(trim.call.verb()).set(AdminColumn.NAME, stream.name().name()).set(AdminColumn.STREAM_PARTITION, stream.name().queuePartition()).set(AdminColumn.START_OFFSET, Math.max(stream.startOffset(), trim.offset)).set(AdminColumn.END_OFFSET, stream.endOffset()).set(AdminColumn.DETAIL, trim.detail)));
     }
 }

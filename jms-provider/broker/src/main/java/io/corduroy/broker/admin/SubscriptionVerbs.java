@@ -1,5 +1,6 @@
 package io.corduroy.broker.admin;
 
+import io.corduroy.protocol.frame.Row;
 import io.corduroy.broker.attachment.RequestRefused;
 import io.corduroy.broker.delivery.DeliveryPort;
 import io.corduroy.broker.delivery.Dispatcher;
@@ -124,17 +125,7 @@ final class SubscriptionVerbs {
             public Optional<Map<String, String>> row(Subscription item) {
                 return item.binding()
                         .filter(any -> !item.isDeleted())
-                        .map(binding -> AdminTables.row(
-                                request.verb(),
-                                Map.of(
-                                        AdminColumn.TOPIC,
-                                        binding.topic(),
-                                        AdminColumn.QUEUE,
-                                        binding.queue(),
-                                        AdminColumn.SELECTOR,
-                                        item.selectorText(),
-                                        AdminColumn.MESSAGES,
-                                        AdminTables.text(item.depth()))));
+                        .map(binding -> new Row(request.verb()).set(AdminColumn.TOPIC, binding.topic()).set(AdminColumn.QUEUE, binding.queue()).set(AdminColumn.SELECTOR, item.selectorText()).set(AdminColumn.MESSAGES, item.depth()));
             }
         };
     }

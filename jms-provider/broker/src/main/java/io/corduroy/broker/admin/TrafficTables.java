@@ -1,5 +1,6 @@
 package io.corduroy.broker.admin;
 
+import io.corduroy.protocol.frame.Row;
 import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.attachment.ClientTraffic;
 import io.corduroy.broker.attachment.RateMeter;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The producers of one partition and the rates of its users, as rows that are added to those of the other partitions. */
 record TrafficTables(PartitionState state, Journal journal, AttachedClients clients, ClientTables clientTables) {
-    /** A client has a row for each destination, and each repeats its ID. */
+    /** Long client IDs are cut, because a client has a row for each destination, and each row repeats the ID. */
     private static final int MAX_CLIENT_ID_LENGTH = 200;
 
     /** @param client null for the departed clients of the user */
@@ -57,7 +58,7 @@ record TrafficTables(PartitionState state, Journal journal, AttachedClients clie
                 return item.destination().name().name();
             }
 
-            /** All count as one: the limit applies to the merged rows. */
+            /** All rows count as one toward the limit, which applies only to the merged rows. */
             @Override
             public Object identity(Producer item) {
                 return this;
@@ -72,27 +73,22 @@ record TrafficTables(PartitionState state, Journal journal, AttachedClients clie
 
     private Map<String, String> producer(Producer producer) {
         AttachedClient client = producer.sender().client();
-        Map<AdminColumn, String> cells = new LinkedHashMap<>();
-        cells.put(AdminColumn.NAME, producer.destination().name().name());
-        cells.put(
-                AdminColumn.KIND, AdminTables.kind(producer.destination().name().kind()));
-        cells.put(AdminColumn.USER, producer.sender().user());
-        cells.put(AdminColumn.STATUS, client == null ? "closed" : client.connected ? "connected" : "reconnecting");
+        Row row = new Row(AdminVerb.PRODUCER_LIST);
+        row.set(AdminColumn.NAME, producer.destination().name().name());
+        row.set(AdminColumn.KIND, AdminTables.kind(producer.destination().name().kind()));
+        row.set(AdminColumn.USER, producer.sender().user());
+        row.set(AdminColumn.STATUS, client == null ? "closed" : client.connected ? "connected" : "reconnecting");
         if (client != null) {
-            cells.put(AdminColumn.CONNECTION, client.instance.toString());
+            row.set(AdminColumn.CONNECTION, client.instance.toString());
             String id = client.info.clientId();
-            cells.put(
-                    AdminColumn.CLIENT_ID,
-                    id.length() > MAX_CLIENT_ID_LENGTH
+            row.set(AdminColumn.CLIENT_ID, id.length() > MAX_CLIENT_ID_LENGTH
                             ? id.substring(0, id.offsetByCodePoints(0, MAX_CLIENT_ID_LENGTH / 2)) + "..."
                             : id);
         }
-        cells.put(AdminColumn.SENT, AdminTables.text(producer.sent().total()));
-        cells.put(AdminColumn.SEND_RATE, rate(producer.sent(), journal.nowMs()));
-        cells.put(
-                AdminColumn.IDLE_MS,
-                AdminTables.text(Math.max(0, journal.nowMs() - producer.sent().lastMs())));
-        return AdminTables.row(AdminVerb.PRODUCER_LIST, cells);
+        row.set(AdminColumn.SENT, producer.sent().total());
+        row.set(AdminColumn.SEND_RATE, rate(producer.sent(), journal.nowMs()));
+        row.set(AdminColumn.IDLE_MS, Math.max(0, journal.nowMs() - producer.sent().lastMs()));
+        return row;
     }
 
     /** A row per sender; those of a user are merged later. */
@@ -115,20 +111,18 @@ record TrafficTables(PartitionState state, Journal journal, AttachedClients clie
 
             @Override
             public Optional<Map<String, String>> row(Sender item) {
-                Map<AdminColumn, String> cells = cellsOf(item.traffic(), journal.nowMs());
-                cells.put(AdminColumn.USER, item.user());
-                return Optional.of(AdminTables.row(AdminVerb.CONNECTION_RATES, cells));
+                Row row = new Row(AdminVerb.CONNECTION_RATES).set(AdminColumn.USER, item.user());
+setTraffic(row, item.traffic(), journal.nowMs());
+return Optional.of(row);
             }
         };
     }
 
-    static Map<AdminColumn, String> cellsOf(ClientTraffic traffic, long nowMs) {
-        Map<AdminColumn, String> cells = new LinkedHashMap<>();
-        cells.put(AdminColumn.SENT, AdminTables.text(traffic.sent.total()));
-        cells.put(AdminColumn.ACKNOWLEDGED, AdminTables.text(traffic.acknowledged.total()));
-        cells.put(AdminColumn.SEND_RATE, rate(traffic.sent, nowMs));
-        cells.put(AdminColumn.ACK_RATE, rate(traffic.acknowledged, nowMs));
-        return cells;
+    static void setTraffic(Row row, ClientTraffic traffic, long nowMs) {
+        row.set(AdminColumn.SENT, traffic.sent.total());
+        row.set(AdminColumn.ACKNOWLEDGED, traffic.acknowledged.total());
+        row.set(AdminColumn.SEND_RATE, rate(traffic.sent, nowMs));
+        row.set(AdminColumn.ACK_RATE, rate(traffic.acknowledged, nowMs));
     }
 
     private static String rate(RateMeter meter, long nowMs) {

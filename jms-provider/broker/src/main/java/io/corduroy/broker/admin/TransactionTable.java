@@ -1,5 +1,6 @@
 package io.corduroy.broker.admin;
 
+import io.corduroy.protocol.frame.Row;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.transaction.CommitDecision;
 import io.corduroy.broker.state.transaction.PreparedTransaction;
@@ -46,11 +47,11 @@ public final class TransactionTable {
         if (outcome == BranchState.UNKNOWN) {
             return List.of();
         }
-        Map<AdminColumn, String> cells = new LinkedHashMap<>();
-        cells.put(AdminColumn.BRANCH, name);
-        cells.put(AdminColumn.PARTITION, Integer.toString(partition));
-        cells.put(AdminColumn.STATE, word(outcome));
-        return List.of(AdminTables.row(verb, cells));
+        Row row = new Row(verb);
+        row.set(AdminColumn.BRANCH, name);
+        row.set(AdminColumn.PARTITION, partition);
+        row.set(AdminColumn.STATE, word(outcome));
+        return List.of(row);
     }
 
     static String word(BranchState outcome) {
@@ -107,29 +108,29 @@ public final class TransactionTable {
             word = inDoubt.isAsking(transaction.id()) ? "in doubt" : "prepared";
             coordinator = Integer.toString(prepared.isDecidedHere() ? partition : prepared.coordinator());
         }
-        Map<AdminColumn, String> cells = cells(transaction.name(), word, coordinator);
+        Row row = row(transaction.name(), word, coordinator);
         if (prepared != null && prepared.branch() != null) {
-            cells.put(AdminColumn.BRANCH, prepared.branch().toString());
-            cells.put(AdminColumn.AGE_MS, Long.toString(Math.max(0, wallClockMs - prepared.timeMs())));
+            row.set(AdminColumn.BRANCH, prepared.branch().toString());
+            row.set(AdminColumn.AGE_MS, Math.max(0, wallClockMs - prepared.timeMs()));
         }
-        cells.put(AdminColumn.CLIENT_ID, transaction.client().clientId());
-        cells.put(AdminColumn.SENDS, Long.toString(transaction.sendCount()));
-        cells.put(AdminColumn.ACKNOWLEDGMENTS, Long.toString(transaction.acknowledgmentCount()));
-        return AdminTables.row(AdminVerb.TRANSACTION_LIST, cells);
+        row.set(AdminColumn.CLIENT_ID, transaction.client().clientId());
+        row.set(AdminColumn.SENDS, transaction.sendCount());
+        row.set(AdminColumn.ACKNOWLEDGMENTS, transaction.acknowledgmentCount());
+        return row;
     }
 
     /** The row of a Kafka transaction; a decided one has not reached all its partitions yet. */
     private Map<String, String> row(TransactionView view, long wallClockMs) {
         String word = !view.state().isEnding() ? "open" : view.state().isCommit() ? "committed" : "rolled back";
-        Map<AdminColumn, String> cells = new LinkedHashMap<>();
-        cells.put(AdminColumn.TRANSACTION, KafkaTransactionName.of(view.transactionalId()));
-        cells.put(AdminColumn.PARTITION, Integer.toString(partition));
-        cells.put(AdminColumn.STATE, word);
-        cells.put(AdminColumn.COORDINATOR, Integer.toString(partition));
-        cells.put(AdminColumn.AGE_MS, Long.toString(Math.max(0, wallClockMs - view.startedMs())));
-        cells.put(AdminColumn.USER, view.owner());
-        cells.put(AdminColumn.TOPICS, topicsOf(view));
-        return AdminTables.row(AdminVerb.TRANSACTION_LIST, cells);
+        Row row = new Row(AdminVerb.TRANSACTION_LIST);
+        row.set(AdminColumn.TRANSACTION, KafkaTransactionName.of(view.transactionalId()));
+        row.set(AdminColumn.PARTITION, partition);
+        row.set(AdminColumn.STATE, word);
+        row.set(AdminColumn.COORDINATOR, partition);
+        row.set(AdminColumn.AGE_MS, Math.max(0, wallClockMs - view.startedMs()));
+        row.set(AdminColumn.USER, view.owner());
+        row.set(AdminColumn.TOPICS, topicsOf(view));
+        return row;
     }
 
     private static String topicsOf(TransactionView view) {
@@ -142,16 +143,15 @@ public final class TransactionTable {
     }
 
     private Map<String, String> row(CommitDecision decision) {
-        return AdminTables.row(
-                AdminVerb.TRANSACTION_LIST, cells(decision.name(), "committed", Integer.toString(partition)));
-    }
+return row(decision.name(), "committed", Integer.toString(partition));
+}
 
-    private Map<AdminColumn, String> cells(TransactionName name, String word, String coordinator) {
-        Map<AdminColumn, String> cells = new LinkedHashMap<>();
-        cells.put(AdminColumn.TRANSACTION, name.instance() + "/" + name.session() + "/" + name.number());
-        cells.put(AdminColumn.PARTITION, Integer.toString(partition));
-        cells.put(AdminColumn.STATE, word);
-        cells.put(AdminColumn.COORDINATOR, coordinator);
-        return cells;
+    private Row row(TransactionName name, String word, String coordinator) {
+        Row row = new Row(AdminVerb.TRANSACTION_LIST);
+        row.set(AdminColumn.TRANSACTION, name.instance() + "/" + name.session() + "/" + name.number());
+        row.set(AdminColumn.PARTITION, partition);
+        row.set(AdminColumn.STATE, word);
+        row.set(AdminColumn.COORDINATOR, coordinator);
+        return row;
     }
 }

@@ -32,16 +32,13 @@ public record Backlog(DestinationName name, DestinationSettings settings, Messag
             return new Backlog(
                     queue,
                     DestinationSettings.DEFAULTS.with(settings),
-                    new MessageLoad(number(row, AdminColumn.MESSAGES), number(row, AdminColumn.BYTES)));
+                    new MessageLoad(AdminColumn.MESSAGES.numberIn(row), AdminColumn.BYTES.numberIn(row)));
         } catch (InvalidArgumentException e) {
             throw new IllegalStateException(queue + " reported invalid limits", e);
         }
     }
 
-    private static long number(Map<String, String> row, AdminColumn column) {
-        String text = row.getOrDefault(column.key(), "");
-        return text.isEmpty() ? 0 : Long.parseLong(text);
-    }
+    
 
     public Backlog plus(MessageLoad more) {
         return new Backlog(name, settings, load.plus(more));

@@ -237,6 +237,6 @@ final class MessageTrace {
                     "unknown",
                     "the search stopped after reading " + (LogScan.MAX_BYTES >> 20) + " MiB; events may be missing");
         }
-        response.send(events.rows());
+        response.rows().accept(events.rows());
     }
 }

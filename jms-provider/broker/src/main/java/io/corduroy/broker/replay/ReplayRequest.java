@@ -1,5 +1,6 @@
 package io.corduroy.broker.replay;
 
+import io.corduroy.protocol.frame.Row;
 import io.corduroy.broker.delivery.ConsumerList;
 import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.lane.LaneProgress;
@@ -298,14 +299,9 @@ final class ReplayRequest {
         if (request.flag(AdminArgument.DRY_RUN)) {
             obstacle().ifPresent(notes::add);
         }
-        response.send(List.of(Map.of(
-                AdminColumn.AFFECTED, Long.toString(count),
-                AdminColumn.SKIPPED,
-                        Long.toString(skipped.values().stream()
-                                .mapToLong(Long::longValue)
-                                .sum()),
-                AdminColumn.TIME, start.timeMs == 0 ? "" : ReplayPoint.textOf(start.timeMs),
-                AdminColumn.DETAIL, String.join("; ", notes))));
+        long skippedCount = skipped.values().stream().mapToLong(Long::longValue).sum();
+Row row = new Row(request.verb()).set(AdminColumn.AFFECTED, count).set(AdminColumn.SKIPPED, skippedCount).set(AdminColumn.TIME, start.timeMs == 0 ? "" : ReplayPoint.textOf(start.timeMs)).set(AdminColumn.DETAIL, String.join("; ", notes));
+response.rows().accept(List.of(row));
     }
 
     private void fail(ErrorCode code, String text) {

@@ -47,7 +47,7 @@ public final class ReplayService {
         }
         requests++;
         start.accept(new ReplayResponse(
-                response.verb(),
+                
                 response.rows().andThen(rows -> requests--),
                 response.failure().andThen((code, text) -> requests--)));
     }

@@ -1,5 +1,7 @@
 package io.corduroy.broker.replay;
 
+import io.corduroy.protocol.AdminVerb;
+import io.corduroy.protocol.frame.Row;
 import io.corduroy.broker.record.RelocatedRecord;
 import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.broker.state.destination.Subscription;
@@ -27,13 +29,13 @@ final class TraceEvents {
 
     /** A row under construction. */
     static final class Event {
-        private final Map<AdminColumn, String> cells = new LinkedHashMap<>();
+        private final Row row = new Row(AdminVerb.MESSAGE_TRACE);
         private long address = Long.MAX_VALUE;
         private long transaction;
 
         Event at(long recordAddress, long timeMs) {
             address = recordAddress;
-            cells.put(AdminColumn.TIME, ReplayPoint.textOf(timeMs));
+            row.set(AdminColumn.TIME, ReplayPoint.textOf(timeMs));
             return this;
         }
 
@@ -42,14 +44,12 @@ final class TraceEvents {
         }
 
         Event on(@Nullable Destination destination) {
-            cells.put(
-                    AdminColumn.NAME,
-                    destination == null ? "(deleted)" : destination.name().name());
+            row.set(AdminColumn.NAME, destination == null ? "(deleted)" : destination.name().name());
             return this;
         }
 
         Event of(Subscription subscription) {
-            cells.put(AdminColumn.SUBSCRIPTION, subscription.spec().name());
+            row.set(AdminColumn.SUBSCRIPTION, subscription.spec().name());
             return on(subscription.destination());
         }
 
@@ -57,7 +57,7 @@ final class TraceEvents {
         Event in(long transactionId) {
             transaction = transactionId;
             if (transactionId != 0) {
-                cells.put(AdminColumn.TRANSACTION, "#" + transactionId);
+                row.set(AdminColumn.TRANSACTION, "#" + transactionId);
             }
             return this;
         }
@@ -79,9 +79,9 @@ final class TraceEvents {
 
     private Event eventOf(String name, String detail) {
         Event event = new Event();
-        event.cells.put(AdminColumn.PARTITION, Integer.toString(partition));
-        event.cells.put(AdminColumn.EVENT, name);
-        event.cells.put(AdminColumn.DETAIL, detail);
+        event.row.set(AdminColumn.PARTITION, partition);
+        event.row.set(AdminColumn.EVENT, name);
+        event.row.set(AdminColumn.DETAIL, detail);
         return event;
     }
 
@@ -92,13 +92,13 @@ final class TraceEvents {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    List<Map<AdminColumn, String>> rows() {
+    List<Map<String, String>> rows() {
         Stream<Event> limit = omitted == 0
                 ? Stream.of()
                 : Stream.of(
                         eventOf("unknown", omitted + " more rows exceed the limit of " + MAX_ROWS + " per partition"));
         return Stream.concat(events.stream().sorted(Comparator.comparingLong(event -> event.address)), limit)
-                .map(event -> event.cells)
+                .<Map<String, String>>map(event -> event.row)
                 .toList();
     }
 }

@@ -129,7 +129,7 @@ public final class VerbCommand implements Callable<Integer> {
     /** A script must not go on as if a change were complete, for example by deleting the source of a move. */
     private int statusOf(AdminRequest request, List<Map<String, String>> rows) {
         for (Map<String, String> row : rows) {
-            String detail = row.getOrDefault(AdminColumn.DETAIL.key(), "");
+            String detail = AdminColumn.DETAIL.textIn(row);
             if ("failed".equals(row.get(AdminColumn.CHANGE.key()))) {
                 throw new CommandFailure(ExitCode.FAILED, "not all destinations were changed: " + detail);
             }
@@ -143,9 +143,7 @@ public final class VerbCommand implements Callable<Integer> {
         request.text(AdminArgument.MESSAGES).ifPresent(addresses -> {
             long named = Math.min(MessageAddress.parseAll(addresses).size(), request.limit());
             long left = named
-                    - rows.stream()
-                            .mapToLong(row -> LoadSample.number(row, AdminColumn.AFFECTED))
-                            .sum();
+                    - AdminColumn.AFFECTED.sumOf(rows);
             if (left > 0) {
                 throw new CommandFailure(
                         ExitCode.NOT_FOUND,
@@ -215,7 +213,7 @@ public final class VerbCommand implements Callable<Integer> {
         }
         if (verb == AdminVerb.MESSAGE_MOVE
                 && !output.isJson()
-                && rows.get(0).getOrDefault(AdminColumn.DETAIL.key(), "").isEmpty()) {
+                && AdminColumn.DETAIL.textIn(rows.get(0)).isEmpty()) {
             columns.retainAll(List.of(AdminColumn.AFFECTED.key()));
             shown.forEach(row -> row.keySet().retainAll(columns));
         }

@@ -98,8 +98,8 @@ final class ClusterAdvise extends Action.OnServer {
         List<Map<String, String>> placement =
                 nodes.size() > 1 ? ask(connection, AdminVerb.CLUSTER_PARTITIONS) : List.of();
         List<Integer> available = nodes.stream()
-                .filter(row -> LoadSample.text(row, AdminColumn.PRESENCE).equals("here"))
-                .map(row -> (int) LoadSample.number(row, AdminColumn.NODE))
+                .filter(row -> AdminColumn.PRESENCE.textIn(row).equals("here"))
+                .map(row -> (int) AdminColumn.NODE.numberIn(row))
                 .toList();
         return new ScalingAdvisor(
                 second.since(
@@ -109,7 +109,7 @@ final class ClusterAdvise extends Action.OnServer {
                 available,
                 nodes.stream()
                         .collect(Collectors.toMap(
-                                row -> (int) LoadSample.number(row, AdminColumn.NODE),
+                                row -> (int) AdminColumn.NODE.numberIn(row),
                                 row -> LoadSample.words(row, AdminColumn.PROBLEMS)
                                         .toList())));
     }

@@ -109,7 +109,7 @@ public final class ClusterCheck {
     }
 
     private static String cell(Map<String, String> row, AdminColumn column) {
-        return Printable.line(row.getOrDefault(column.key(), ""));
+        return Printable.line(column.textIn(row));
     }
 
     private static boolean isSet(CommandSpec command, String option) {
@@ -122,7 +122,7 @@ public final class ClusterCheck {
             return;
         }
         List<String> zones = nodes.stream()
-                .map(row -> row.getOrDefault(AdminColumn.ZONE.key(), ""))
+                .map(AdminColumn.ZONE::textIn)
                 .distinct()
                 .toList();
         String remedy =
@@ -154,7 +154,7 @@ public final class ClusterCheck {
 
     private static List<Integer> partitions(List<Map<String, String>> nodes, AdminColumn column) {
         return nodes.stream()
-                .flatMap(row -> Stream.of(row.getOrDefault(column.key(), "").split(" ", -1)))
+                .flatMap(row -> Stream.of(column.textIn(row).split(" ", -1)))
                 .filter(number -> !number.isEmpty())
                 .map(Integer::valueOf)
                 .distinct()

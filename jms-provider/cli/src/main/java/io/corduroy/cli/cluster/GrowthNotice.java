@@ -35,8 +35,8 @@ public final class GrowthNotice {
         boolean dryRun = spec.commandLine().getParseResult().matchedOptionValue(DRY_RUN, false);
         Map<String, String> settings =
                 connection.administer(AdminVerb.CLUSTER_SETTINGS, Map.of()).get(0);
-        int count = (int) LoadSample.number(settings, AdminColumn.PARTITION_COUNT);
-        long modulus = LoadSample.number(settings, AdminColumn.HASH_MODULUS);
+        int count = (int) AdminColumn.PARTITION_COUNT.numberIn(settings);
+        long modulus = AdminColumn.HASH_MODULUS.numberIn(settings);
         int total;
         try {
             total = GrowthRequests.grown(request, PartitionCounts.of(count)).created();

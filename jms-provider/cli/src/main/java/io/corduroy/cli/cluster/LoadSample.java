@@ -17,14 +17,14 @@ import java.util.stream.Stream;
 public record LoadSample(long atMs, List<Map<String, String>> logs) {
     public LoadSample {
         logs = logs.stream()
-                .sorted(Comparator.comparingLong(row -> number(row, AdminColumn.PARTITION)))
+                .sorted(Comparator.comparingLong(AdminColumn.PARTITION::numberIn))
                 .toList();
     }
 
     /** A leader of release 0.5.0 or older has none. */
     boolean hasBusyTimes() {
         return logs.stream()
-                .noneMatch(row -> text(row, AdminColumn.LOOP_BUSY_MS).isEmpty());
+                .noneMatch(row -> AdminColumn.LOOP_BUSY_MS.textIn(row).isEmpty());
     }
 
     /** Counters start again at an election or restart. */
@@ -33,7 +33,7 @@ public record LoadSample(long atMs, List<Map<String, String>> logs) {
     }
 
     private List<String> epochs() {
-        return logs.stream().map(row -> text(row, AdminColumn.EPOCH)).toList();
+        return logs.stream().map(AdminColumn.EPOCH::textIn).toList();
     }
 
     /**
@@ -48,18 +48,18 @@ public record LoadSample(long atMs, List<Map<String, String>> logs) {
         for (int i = 0; i < logs.size(); i++) {
             Map<String, String> now = logs.get(i);
             Map<String, String> before = earlier.logs.get(i);
-            ToDoubleFunction<AdminColumn> perMs = column -> (number(now, column) - number(before, column)) / elapsedMs;
-            int partition = (int) number(now, AdminColumn.PARTITION);
-            int node = (int) number(now, AdminColumn.NODE);
+            ToDoubleFunction<AdminColumn> perMs = column -> (column.numberIn(now) - column.numberIn(before)) / elapsedMs;
+            int partition = (int) AdminColumn.PARTITION.numberIn(now);
+            int node = (int) AdminColumn.NODE.numberIn(now);
             Map<String, Long> loopMs = loopMs(now);
             loopMs(before).forEach((loop, ms) -> loopMs.merge(loop, -ms, Long::sum));
             int loops = (int) loopMs.keySet().stream()
                     .filter(loop -> loop.matches("corduroy-\\d+"))
                     .count();
-            long ownMs = loopMs.getOrDefault(text(now, AdminColumn.LOOP), 0L);
+            long ownMs = loopMs.getOrDefault(AdminColumn.LOOP.textIn(now), 0L);
             logs.stream()
-                    .filter(row -> number(row, AdminColumn.NODE) == node)
-                    .forEach(row -> loopMs.remove(text(row, AdminColumn.LOOP)));
+                    .filter(row -> AdminColumn.NODE.numberIn(row) == node)
+                    .forEach(row -> loopMs.remove(AdminColumn.LOOP.textIn(row)));
             var rates = new LogLoad.Rates(
                     1_000 * perMs.applyAsDouble(AdminColumn.SENT),
                     1_000 * perMs.applyAsDouble(AdminColumn.ACKNOWLEDGED),
@@ -71,7 +71,7 @@ public record LoadSample(long atMs, List<Map<String, String>> logs) {
                     perMs.applyAsDouble(AdminColumn.DISK_BUSY_MS),
                     perMs.applyAsDouble(AdminColumn.SEND_WAIT_MS));
             List<Integer> replicas = placement.stream()
-                    .filter(row -> number(row, AdminColumn.PARTITION) == partition)
+                    .filter(row -> AdminColumn.PARTITION.numberIn(row) == partition)
                     .map(row -> numbers(row, AdminColumn.REPLICAS))
                     .findFirst()
                     .orElse(List.of(node));
@@ -92,9 +92,9 @@ public record LoadSample(long atMs, List<Map<String, String>> logs) {
             List<Map<String, String>> queuesBefore,
             long elapsedMs) {
         Map<String, Long> waited = new HashMap<>();
-        queuesBefore.forEach(row -> waited.put(key(row), number(row, AdminColumn.MESSAGES)));
+        queuesBefore.forEach(row -> waited.put(key(row), AdminColumn.MESSAGES.numberIn(row)));
         Map<String, Double> rates = new HashMap<>();
-        producers.forEach(row -> rates.merge(key(row), Double.valueOf(text(row, AdminColumn.SEND_RATE)), Double::sum));
+        producers.forEach(row -> rates.merge(key(row), AdminColumn.SEND_RATE.rateIn(row), Double::sum));
         Map<Integer, List<LogLoad.Destination>> byLog = new HashMap<>();
         for (Map<String, String> row : destinations) {
             List<Integer> used = numbers(row, AdminColumn.PARTITION);
@@ -104,15 +104,15 @@ public record LoadSample(long atMs, List<Map<String, String>> logs) {
                 LogLoad.Backlog backlog = before == null
                         ? LogLoad.Backlog.NONE
                         : new LogLoad.Backlog(
-                                (double) number(row, AdminColumn.MESSAGES) / used.size(),
+                                (double) AdminColumn.MESSAGES.numberIn(row) / used.size(),
                                 1_000.0
-                                        * (number(row, AdminColumn.MESSAGES) - before)
+                                        * (AdminColumn.MESSAGES.numberIn(row) - before)
                                         / Math.max(1, elapsedMs)
                                         / used.size(),
-                                number(row, AdminColumn.CONSUMERS));
+                                AdminColumn.CONSUMERS.numberIn(row));
                 var part = new LogLoad.Destination(
-                        text(row, AdminColumn.KIND),
-                        text(row, AdminColumn.NAME),
+                        AdminColumn.KIND.textIn(row),
+                        AdminColumn.NAME.textIn(row),
                         rate / used.size(),
                         used.size() == 1,
                         backlog);
@@ -125,7 +125,7 @@ public record LoadSample(long atMs, List<Map<String, String>> logs) {
     }
 
     private static String key(Map<String, String> row) {
-        return text(row, AdminColumn.KIND) + ":" + text(row, AdminColumn.NAME);
+        return AdminColumn.KIND.textIn(row) + ":" + AdminColumn.NAME.textIn(row);
     }
 
     private static Map<String, Long> loopMs(Map<String, String> row) {
@@ -141,14 +141,8 @@ public record LoadSample(long atMs, List<Map<String, String>> logs) {
     }
 
     static Stream<String> words(Map<String, String> row, AdminColumn column) {
-        return Stream.of(text(row, column).split("[ ,]", -1)).filter(word -> !word.isEmpty());
+        return Stream.of(column.textIn(row).split("[ ,]", -1)).filter(word -> !word.isEmpty());
     }
 
-    public static long number(Map<String, String> row, AdminColumn column) {
-        return Long.parseLong(text(row, column));
-    }
-
-    static String text(Map<String, String> row, AdminColumn column) {
-        return row.getOrDefault(column.key(), "");
-    }
+    
 }

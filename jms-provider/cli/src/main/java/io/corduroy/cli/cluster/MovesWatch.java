@@ -77,7 +77,7 @@ public final class MovesWatch {
     }
 
     private static String line(Map<String, String> move) {
-        String percent = move.getOrDefault(AdminColumn.PROGRESS.key(), "");
+        String percent = AdminColumn.PROGRESS.textIn(move);
         return move.get(AdminColumn.MOVE.key()) + (percent.isEmpty() ? "" : ", " + percent + " %");
     }
 }

@@ -27,7 +27,7 @@ public final class StaleWarning {
             return false; // a release without this verb accepts no connection while it is cut off
         }
         for (Map<String, String> row : problems) {
-            if (KINDS.contains(row.getOrDefault(AdminColumn.PROBLEM.key(), ""))) {
+            if (KINDS.contains(AdminColumn.PROBLEM.textIn(row))) {
                 PrintWriter err = command.commandLine().getErr();
                 err.println(Printable.line("warning from node " + row.get(AdminColumn.NODE.key()) + ": "
                         + row.get(AdminColumn.DETAIL.key())));

@@ -90,7 +90,7 @@ public final class UserStore {
             rows.addAll(connection.administer(verb, given));
             return ExitCode.OK;
         });
-        return rows.isEmpty() ? "" : rows.get(0).getOrDefault(AdminColumn.GENERATED.key(), "");
+        return rows.isEmpty() ? "" : AdminColumn.GENERATED.textIn(rows.get(0));
     }
 
     private static String edit(CommandSpec spec, Path path, boolean adds, String name, Supplier<AdminRequest> request) {

@@ -45,7 +45,7 @@ record DestinationDeletion(GatewayEngine host, DestinationName name, Completion<
         } else {
             ask(AdminVerb.SUBSCRIPTION_LIST, Map.of(AdminArgument.TOPIC.key(), name.name()), rows -> {
                 long plain = rows.stream()
-                        .filter(row -> !BINDING_IDS.contains(row.getOrDefault(AdminColumn.CLIENT_ID.key(), "")))
+                        .filter(row -> !BINDING_IDS.contains(AdminColumn.CLIENT_ID.textIn(row)))
                         .count();
                 finish(
                         AdminVerb.TOPIC_DELETE,

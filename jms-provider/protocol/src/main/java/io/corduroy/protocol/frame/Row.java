@@ -1,5 +1,6 @@
 package io.corduroy.protocol.frame;
 
+import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.VerbSpec;
 import java.io.Serializable;
@@ -72,7 +73,23 @@ public final class Row extends AbstractMap<String, String> implements Serializab
         }
     }
 
-    /** Sets a cell, if there is such a column. */
+    /** Sets a cell, if the row has that column. */
+    public Row set(AdminColumn column, String text) {
+        set(column.key(), text);
+        return this;
+    }
+
+    /** The same for a number. Most cells of a long list are zero, and share one string. */
+    public Row set(AdminColumn column, long number) {
+        return set(column, number == 0 ? "0" : Long.toString(number));
+    }
+
+    /** The same for a flag. */
+    public Row set(AdminColumn column, boolean flag) {
+        return set(column, Boolean.toString(flag));
+    }
+
+    /** The same for a column by its key, such as a destination setting. */
     public void set(String column, String text) {
         Integer index = columns.indexes.get(column);
         if (index != null) {

@@ -89,7 +89,7 @@ record ConnectionCommand(
                     .filter(row -> address.isEmpty() || isFrom(row, address.get()))
                     .toList();
             List<String> ids = chosen.stream()
-                    .map(row -> row.getOrDefault(AdminColumn.CONNECTION.key(), ""))
+                    .map(AdminColumn.CONNECTION::textIn)
                     .toList();
             if (request.flag(AdminArgument.DRY_RUN)) {
                 completion.onDone(chosen);
@@ -131,7 +131,7 @@ record ConnectionCommand(
     }
 
     private static boolean isFrom(Map<String, String> row, String address) {
-        String peer = row.getOrDefault(AdminColumn.PEER.key(), "");
+        String peer = AdminColumn.PEER.textIn(row);
         String host = peer.substring(0, Math.max(0, peer.lastIndexOf(':')));
         return peer.equals(address) || host.equals(address) || host.equals("[" + address + "]");
     }

@@ -137,7 +137,7 @@ final class GroupQueries {
             if (layout.isEmpty() || !"true".equals(layout.get(0).get(DestinationSetting.STREAM.key()))) {
                 return CompletableFuture.completedFuture(List.of());
             }
-            String id = layout.get(0).getOrDefault(AdminColumn.TOPIC_ID.key(), "");
+            String id = AdminColumn.TOPIC_ID.textIn(layout.get(0));
             return admin(AdminVerb.STREAM_OFFSETS, Map.of(name, topic, AdminArgument.AT.key(), position))
                     .thenApply(rows -> rows.stream()
                             .map(row -> queuePartition(topic, id, row))
@@ -147,16 +147,14 @@ final class GroupQueries {
 
     private static QueuePartition queuePartition(String topic, String id, Map<String, String> row) {
         return new QueuePartition(
-                new GroupOffset.Key(topic, (int) number(row, AdminColumn.STREAM_PARTITION)),
+                new GroupOffset.Key(topic, (int) AdminColumn.STREAM_PARTITION.numberIn(row)),
                 id,
-                number(row, AdminColumn.START_OFFSET),
-                number(row, AdminColumn.END_OFFSET),
-                number(row, AdminColumn.OFFSET));
+                AdminColumn.START_OFFSET.numberIn(row),
+                AdminColumn.END_OFFSET.numberIn(row),
+                AdminColumn.OFFSET.numberIn(row));
     }
 
-    private static long number(Map<String, String> row, AdminColumn column) {
-        return Long.parseLong(row.getOrDefault(column.key(), ""));
-    }
+    
 
     private CompletableFuture<List<Map<String, String>>> admin(AdminVerb verb, Map<String, String> arguments) {
         CompletableFuture<List<Map<String, String>>> rows = new CompletableFuture<>();

@@ -127,16 +127,16 @@ final class IdleDeletion {
         arguments.put(AdminArgument.IF_IDLE.key(), idleMs + "ms");
         arguments.put(AdminArgument.WITH_MESSAGES.key(), String.valueOf(request.flag(AdminArgument.WITH_MESSAGES)));
         if (request.verb() != AdminVerb.SUBSCRIPTION_DELETE_IDLE) {
-            arguments.put(AdminArgument.NAME.key(), row.getOrDefault(AdminColumn.NAME.key(), ""));
+            arguments.put(AdminArgument.NAME.key(), AdminColumn.NAME.textIn(row));
             boolean ofQueue = request.verb() == AdminVerb.QUEUE_DELETE_IDLE;
             return new AdminRequest(ofQueue ? AdminVerb.QUEUE_DELETE : AdminVerb.TOPIC_DELETE, arguments);
         }
         for (AdminColumn column : List.of(AdminColumn.TOPIC, AdminColumn.SUBSCRIPTION, AdminColumn.CLIENT_ID)) {
-            arguments.put(column.key(), row.getOrDefault(column.key(), ""));
+            arguments.put(column.key(), column.textIn(row));
         }
         arguments.put(
                 AdminArgument.SHARED.key(),
-                String.valueOf(row.getOrDefault(AdminColumn.KIND.key(), "").startsWith("shared")));
+                String.valueOf(AdminColumn.KIND.textIn(row).startsWith("shared")));
         return new AdminRequest(AdminVerb.SUBSCRIPTION_DELETE, arguments);
     }
 }

@@ -1,5 +1,6 @@
 package io.corduroy.server.admin;
 
+import io.corduroy.protocol.frame.Row;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
 import io.corduroy.protocol.AdminArgument;
@@ -33,7 +34,7 @@ record LogLevels(NodeQueries queries, Executor worker) implements QueryHandlers.
 
     private static final long DEFAULT_MS = Duration.ofMinutes(15).toMillis();
     private static final long MAX_MS = Duration.ofDays(1).toMillis();
-    private static final String LEVEL = AdminColumn.LOG_LEVEL.key();
+    
     private static final String DETAIL = AdminColumn.DETAIL.key();
 
     void run(AdminRequest request, Completion<List<Map<String, String>>> completion) {
@@ -71,18 +72,15 @@ record LogLevels(NodeQueries queries, Executor worker) implements QueryHandlers.
     }
 
     private static Map<String, String> onNode(int node, Map<String, String> cells) {
-        Map<String, String> row = new LinkedHashMap<>();
-        VerbSpec.of(AdminVerb.NODE_LOG_LEVELS)
-                .columns()
-                .forEach(column -> row.put(column, cells.getOrDefault(column, "")));
-        row.put(AdminColumn.NODE.key(), String.valueOf(node));
-        return row;
+        Row row = new Row(AdminVerb.NODE_LOG_LEVELS);
+cells.forEach(row::set);
+return row.set(AdminColumn.NODE, node);
     }
 
     private static void finish(List<Map<String, String>> rows, Completion<List<Map<String, String>>> completion) {
-        if (rows.stream().allMatch(row -> row.getOrDefault(LEVEL, "").isEmpty())) {
+        if (rows.stream().allMatch(row -> AdminColumn.LOG_LEVEL.textIn(row).isEmpty())) {
             completion.onFailed(Failure.invalid(
-                    rows.isEmpty() ? "no node is known yet" : rows.get(0).getOrDefault(DETAIL, "")));
+                    rows.isEmpty() ? "no node is known yet" : AdminColumn.DETAIL.textIn(rows.get(0))));
         } else {
             completion.onDone(rows);
         }
@@ -117,15 +115,8 @@ record LogLevels(NodeQueries queries, Executor worker) implements QueryHandlers.
     }
 
     private static Map<String, String> row(LogControl.Level level) {
-        return Map.of(
-                AdminColumn.LOGGER.key(),
-                level.logger(),
-                LEVEL,
-                level.level(),
-                AdminColumn.UNTIL.key(),
-                level.until()
-                        .map(time -> time.truncatedTo(ChronoUnit.SECONDS))
-                        .map(Instant::toString)
-                        .orElse(""));
-    }
+Row row = new Row(AdminVerb.NODE_LOG_LEVELS).set(AdminColumn.LOGGER, level.logger()).set(AdminColumn.LOG_LEVEL, level.level());
+level.until().ifPresent(time -> row.set(AdminColumn.UNTIL, time.truncatedTo(ChronoUnit.SECONDS).toString()));
+return row;
+}
 }

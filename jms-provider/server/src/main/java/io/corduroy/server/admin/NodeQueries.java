@@ -54,8 +54,8 @@ public final class NodeQueries {
     private static Map<Integer, Boolean> presence(List<Map<String, String>> status) {
         Map<Integer, Boolean> online = new TreeMap<>();
         status.forEach(row -> online.put(
-                Integer.valueOf(row.getOrDefault(AdminColumn.NODE.key(), "")),
-                !row.getOrDefault(AdminColumn.PRESENCE.key(), "").contains("gone")));
+                Integer.valueOf(AdminColumn.NODE.textIn(row)),
+                !AdminColumn.PRESENCE.textIn(row).contains("gone")));
         return online;
     }
 

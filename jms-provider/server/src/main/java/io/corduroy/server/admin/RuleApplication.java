@@ -73,7 +73,7 @@ final class RuleApplication {
 
     private synchronized void onListed(List<Map<String, String>> ofPartitions) {
         List<Map<String, String>> sorted = new ArrayList<>(ofPartitions);
-        sorted.sort(Comparator.comparing(row -> row.getOrDefault(AdminColumn.NAME.key(), "")));
+        sorted.sort(Comparator.comparing(AdminColumn.NAME::textIn));
         for (Map<String, String> destination : sorted) {
             List<Map<String, String>> chosen = new ArrayList<>();
             for (RuleRows.Difference each : RuleRows.unpack(destination)) {
@@ -96,7 +96,7 @@ final class RuleApplication {
         String kept = reasonToKeep(difference);
         Map<String, String> row = new LinkedHashMap<>();
         for (AdminColumn column : List.of(AdminColumn.NAME, AdminColumn.KIND)) {
-            row.put(column.key(), destination.getOrDefault(column.key(), ""));
+            row.put(column.key(), column.textIn(destination));
         }
         row.put(AdminColumn.SETTING.key(), difference.setting().key());
         row.put(AdminColumn.STORED_VALUE.key(), difference.stored());
@@ -169,7 +169,7 @@ final class RuleApplication {
     private static AdminRequest alterationOf(List<Map<String, String>> settings) {
         Map<String, String> first = settings.get(0);
         Map<String, String> arguments = new LinkedHashMap<>();
-        arguments.put(AdminArgument.NAME.key(), first.getOrDefault(AdminColumn.NAME.key(), ""));
+        arguments.put(AdminArgument.NAME.key(), AdminColumn.NAME.textIn(first));
         arguments.put(
                 AdminArgument.UNSET.key(),
                 settings.stream().map(row -> row.get(AdminColumn.SETTING.key())).collect(Collectors.joining(",")));

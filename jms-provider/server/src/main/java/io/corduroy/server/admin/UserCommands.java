@@ -1,5 +1,7 @@
 package io.corduroy.server.admin;
 
+import java.util.ArrayList;
+import io.corduroy.protocol.frame.Row;
 import io.corduroy.broker.access.AccessPolicy;
 import io.corduroy.broker.access.LoginTable;
 import io.corduroy.client.engine.Completion;
@@ -47,29 +49,13 @@ record UserCommands(
         Set<String> names = new TreeSet<>(superusers);
         names.addAll(ofFile.names());
         names.addAll(stored.names());
-        return names.stream()
-                .map(name -> {
-                    Optional<Account> account = ofFile.accountOf(name).or(() -> stored.accountOf(name));
-                    return Map.of(
-                            AdminColumn.USER_NAME.key(),
-                            name,
-                            AdminColumn.LOCAL.key(),
-                            String.valueOf(ofFile.accountOf(name).isPresent()),
-                            AdminColumn.SUPERUSER.key(),
-                            String.valueOf(superusers.contains(name)),
-                            AdminColumn.IN_CLUSTER.key(),
-                            String.valueOf(stored.accountOf(name).isPresent()),
-                            AdminColumn.DISABLED.key(),
-                            String.valueOf(account.filter(Account::disabled).isPresent()),
-                            AdminColumn.OLD_PASSWORD.key(),
-                            String.valueOf(account.flatMap(Account::old).isPresent()),
-                            AdminColumn.SCRAM.key(),
-                            String.valueOf(
-                                    account.flatMap(each -> each.current().scram())
-                                            .isPresent()));
-                })
-                .toList();
-    }
+        List<Map<String, String>> rows = new ArrayList<>();
+for (String name : names) {
+Optional<Account> account = ofFile.accountOf(name).or(() -> stored.accountOf(name));
+rows.add(new Row(AdminVerb.USER_LIST).set(AdminColumn.USER_NAME, name).set(AdminColumn.LOCAL, ofFile.accountOf(name).isPresent()).set(AdminColumn.SUPERUSER, superusers.contains(name)).set(AdminColumn.IN_CLUSTER, stored.accountOf(name).isPresent()).set(AdminColumn.DISABLED, account.filter(Account::disabled).isPresent()).set(AdminColumn.OLD_PASSWORD, account.flatMap(Account::old).isPresent()).set(AdminColumn.SCRAM, account.flatMap(each -> each.current().scram()).isPresent()));
+}
+return rows;
+}
 
     private void change(
             AdminAuthorizer.Caller caller,

@@ -1,5 +1,7 @@
 package io.corduroy.server.cluster;
 
+import io.corduroy.protocol.AdminVerb;
+import io.corduroy.protocol.frame.Row;
 import io.corduroy.metadata.ClusterImage;
 import io.corduroy.metadata.ClusterImage.Node;
 import io.corduroy.metadata.ClusterImage.Partition;
@@ -22,39 +24,29 @@ final class ClusterTables {
     static List<Map<String, String>> nodes(ClusterImage known, ClusterHealth health) {
         List<Map<String, String>> rows = new ArrayList<>();
         for (Node node : known.nodes().values()) {
-            Map<String, String> row = new LinkedHashMap<>();
-            row.put(AdminColumn.NODE.key(), Integer.toString(node.number()));
-            row.put(
-                    AdminColumn.PRESENCE.key(),
-                    (node.present() ? "here" : "gone")
+            Row row = new Row(AdminVerb.CLUSTER_STATUS);
+            row.set(AdminColumn.NODE, node.number());
+            row.set(AdminColumn.PRESENCE, (node.present() ? "here" : "gone")
                             + (node.draining() ? ", draining" : "")
                             + (node.leaving() ? ", leaving" : ""));
-            row.put(AdminColumn.ADDRESS.key(), node.clientAddress());
-            row.put(
-                    AdminColumn.LEADS.key(),
-                    known.partitions().values().stream()
+            row.set(AdminColumn.ADDRESS, node.clientAddress());
+            row.set(AdminColumn.LEADS, known.partitions().values().stream()
                             .filter(partition -> partition.leader() == node.number())
                             .map(partition -> Integer.toString(partition.number()))
                             .collect(Collectors.joining(" ")));
-            row.put(
-                    AdminColumn.BEHIND.key(),
-                    known.partitions().values().stream()
+            row.set(AdminColumn.BEHIND, known.partitions().values().stream()
                             .filter(partition -> partition.copies().isCatchingUp(node.number()))
                             .map(partition -> Integer.toString(partition.number()))
                             .collect(Collectors.joining(" ")));
             Release release = known.releases().byNode().get(node.number());
-            row.put(AdminColumn.RELEASE.key(), release == null ? "" : release.product());
-            row.put(AdminColumn.LEVEL.key(), Integer.toString(known.releases().level()));
-            row.put(
-                    AdminColumn.NEWEST_LEVEL.key(),
-                    release == null ? "" : Integer.toString(release.levels().newest()));
-            row.put(AdminColumn.OFFLINE.key(), numbers(health.offlineOn(node.number())));
-            row.put(AdminColumn.UNDER_REPLICATED.key(), numbers(health.outOfSyncOn(node.number())));
+            row.set(AdminColumn.RELEASE, release == null ? "" : release.product());
+            row.set(AdminColumn.LEVEL, known.releases().level());
+            row.set(AdminColumn.NEWEST_LEVEL, release == null ? "" : Integer.toString(release.levels().newest()));
+            row.set(AdminColumn.OFFLINE, numbers(health.offlineOn(node.number())));
+            row.set(AdminColumn.UNDER_REPLICATED, numbers(health.outOfSyncOn(node.number())));
             String zone = known.zones().of(node.number());
-            row.put(AdminColumn.ZONE.key(), zone);
-            row.put(
-                    AdminColumn.ZONE_RISK.key(),
-                    numbers(health.numbers(
+            row.set(AdminColumn.ZONE, zone);
+            row.set(AdminColumn.ZONE_RISK, numbers(health.numbers(
                             each -> health.criticalZonesOf(each.partition()).contains(zone))));
             rows.add(row);
         }
@@ -64,38 +56,34 @@ final class ClusterTables {
     static List<Map<String, String>> partitions(ClusterImage known, ClusterHealth health) {
         List<Map<String, String>> rows = new ArrayList<>();
         for (Partition partition : known.partitions().values()) {
-            Map<String, String> row = new LinkedHashMap<>();
-            row.put(AdminColumn.PARTITION.key(), Integer.toString(partition.number()));
-            row.put(AdminColumn.LEADER.key(), partition.leader() < 0 ? "" : Integer.toString(partition.leader()));
-            row.put(AdminColumn.EPOCH.key(), Long.toString(partition.epoch()));
-            row.put(AdminColumn.REPLICAS.key(), numbers(partition.candidates()));
-            row.put(AdminColumn.MOVE.key(), partition.isMoving() ? "to " + numbers(partition.replicas()) : "");
-            row.put(AdminColumn.PROGRESS.key(), progress(partition));
+            Row row = new Row(AdminVerb.CLUSTER_PARTITIONS);
+            row.set(AdminColumn.PARTITION, partition.number());
+            row.set(AdminColumn.LEADER, partition.leader() < 0 ? "" : Integer.toString(partition.leader()));
+            row.set(AdminColumn.EPOCH, partition.epoch());
+            row.set(AdminColumn.REPLICAS, numbers(partition.candidates()));
+            row.set(AdminColumn.MOVE, partition.isMoving() ? "to " + numbers(partition.replicas()) : "");
+            row.set(AdminColumn.PROGRESS, progress(partition));
             health.partitions().stream()
                     .filter(each -> each.partition() == partition.number())
                     .forEach(each -> addHealth(each, row));
             List<String> zones =
                     partition.candidates().stream().map(known.zones()::of).toList();
-            row.put(AdminColumn.ZONES.key(), known.zones().areConfigured() ? names(zones) : "");
-            row.put(AdminColumn.CRITICAL_ZONES.key(), names(health.criticalZonesOf(partition.number())));
+            row.set(AdminColumn.ZONES, known.zones().areConfigured() ? names(zones) : "");
+            row.set(AdminColumn.CRITICAL_ZONES, names(health.criticalZonesOf(partition.number())));
             rows.add(row);
         }
         return rows;
     }
 
-    private static void addHealth(PartitionHealth health, Map<String, String> row) {
-        row.put(
-                AdminColumn.HEALTH.key(),
-                health.isOffline() ? "offline" : health.isUnderReplicated() ? "under-replicated" : "ok");
-        row.put(
-                AdminColumn.OUT_OF_SYNC.key(),
-                health.replicas().stream()
+    private static void addHealth(PartitionHealth health, Row row) {
+        row.set(AdminColumn.HEALTH, health.isOffline() ? "offline" : health.isUnderReplicated() ? "under-replicated" : "ok");
+        row.set(AdminColumn.OUT_OF_SYNC, health.replicas().stream()
                         .filter(replica -> !replica.isInSync())
                         .map(replica ->
                                 replica.node() + ":" + replica.state().name().toLowerCase(Locale.ROOT))
                         .collect(Collectors.joining(" ")));
         OptionalLong lagBytes = health.maxLagBytes();
-        row.put(AdminColumn.LAG_BYTES.key(), lagBytes.isPresent() ? Long.toString(lagBytes.getAsLong()) : "");
+        row.set(AdminColumn.LAG_BYTES, lagBytes.isPresent() ? Long.toString(lagBytes.getAsLong()) : "");
     }
 
     /** A row per requested change that is still in progress. */
@@ -149,7 +137,7 @@ final class ClusterTables {
     }
 
     static Map<String, String> row(String move, String progress) {
-        return Map.of(AdminColumn.MOVE.key(), move, AdminColumn.PROGRESS.key(), progress);
+        return new Row(AdminVerb.CLUSTER_MOVES).set(AdminColumn.MOVE, move).set(AdminColumn.PROGRESS, progress);
     }
 
     private static String progress(Partition partition) {

@@ -1,5 +1,7 @@
 package io.corduroy.server.cluster;
 
+import io.corduroy.protocol.AdminVerb;
+import io.corduroy.protocol.frame.Row;
 import io.corduroy.metadata.ClusterImage;
 import io.corduroy.metadata.ClusterImage.Node;
 import io.corduroy.metadata.PartitionCounts;
@@ -106,11 +108,11 @@ public final class GrowthRequests {
     }
 
     static List<Map<String, String>> settings(PartitionCounts counts, int replicationFactor, String leaderZone) {
-        Map<String, String> row = new LinkedHashMap<>();
-        row.put(AdminColumn.PARTITION_COUNT.key(), Integer.toString(counts.active()));
-        row.put(AdminColumn.HASH_MODULUS.key(), Integer.toString(counts.hashModulus()));
-        row.put(AdminColumn.REPLICATION_FACTOR.key(), Integer.toString(replicationFactor));
-        row.put(AdminColumn.LEADER_ZONE.key(), leaderZone);
+        Row row = new Row(AdminVerb.CLUSTER_SETTINGS);
+        row.set(AdminColumn.PARTITION_COUNT, counts.active());
+        row.set(AdminColumn.HASH_MODULUS, counts.hashModulus());
+        row.set(AdminColumn.REPLICATION_FACTOR, replicationFactor);
+        row.set(AdminColumn.LEADER_ZONE, leaderZone);
         return List.of(row);
     }
 

@@ -1,5 +1,6 @@
 package io.corduroy.server.cluster;
 
+import io.corduroy.protocol.frame.Row;
 import io.corduroy.metadata.ClusterImage;
 import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminRequest;
@@ -61,10 +62,6 @@ record IsolatedCommands(
 
     /** The other nodes no longer talk to this one, so it knows nothing about them. */
     private Map<String, String> removedRow() {
-        Map<String, String> row = new LinkedHashMap<>();
-        VerbSpec.of(AdminVerb.CLUSTER_STATUS).columns().forEach(column -> row.put(column, ""));
-        row.put(AdminColumn.NODE.key(), Integer.toString(node));
-        row.put(AdminColumn.PRESENCE.key(), "removed");
-        return row;
+        return new Row(AdminVerb.CLUSTER_STATUS).set(AdminColumn.NODE, node).set(AdminColumn.PRESENCE, "removed");
     }
 }

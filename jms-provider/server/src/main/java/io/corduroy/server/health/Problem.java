@@ -1,5 +1,7 @@
 package io.corduroy.server.health;
 
+import io.corduroy.protocol.AdminVerb;
+import io.corduroy.protocol.frame.Row;
 import io.corduroy.protocol.AdminColumn;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -21,12 +23,6 @@ public record Problem(int node, ProblemKind kind, String detail) {
 
     /** As a row of {@code cluster.problems}. */
     public Map<String, String> row() {
-        Map<String, String> row = new LinkedHashMap<>();
-        row.put(AdminColumn.NODE.key(), Integer.toString(node));
-        row.put(AdminColumn.PROBLEM.key(), kind.key());
-        row.put(AdminColumn.SEVERITY.key(), kind.severity());
-        row.put(AdminColumn.DETAIL.key(), detail);
-        row.put(AdminColumn.REMEDY.key(), kind.remedy());
-        return row;
+        return new Row(AdminVerb.CLUSTER_PROBLEMS).set(AdminColumn.NODE, node).set(AdminColumn.PROBLEM, kind.key()).set(AdminColumn.SEVERITY, kind.severity()).set(AdminColumn.DETAIL, detail).set(AdminColumn.REMEDY, kind.remedy());
     }
 }

@@ -1,5 +1,6 @@
 package io.corduroy.server.lifecycle;
 
+import io.corduroy.protocol.frame.Row;
 import io.corduroy.metadata.PartitionCounts;
 import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminRequest;
@@ -140,15 +141,14 @@ public final class StandalonePartitions implements NodeMode, ClusterAcceptor {
 
     /** As a cluster of one. */
     private Map<String, String> status() {
-        Map<String, String> row = new LinkedHashMap<>();
-        VerbSpec.of(AdminVerb.CLUSTER_STATUS).columns().forEach(column -> row.put(column, ""));
-        row.put(AdminColumn.NODE.key(), Integer.toString(node));
-        row.put(AdminColumn.PRESENCE.key(), "here");
-        row.put(AdminColumn.LEVEL.key(), Integer.toString(level()));
-        row.put(AdminColumn.NEWEST_LEVEL.key(), Integer.toString(level()));
+        Row row = new Row(AdminVerb.CLUSTER_STATUS);
+        row.set(AdminColumn.NODE, node);
+        row.set(AdminColumn.PRESENCE, "here");
+        row.set(AdminColumn.LEVEL, level());
+        row.set(AdminColumn.NEWEST_LEVEL, level());
         for (PartitionRunner runner : partitions.runners()) {
             AdminColumn column = runner.failure().isEmpty() ? AdminColumn.LEADS : AdminColumn.OFFLINE;
-            row.merge(column.key(), Integer.toString(runner.number()), (one, other) -> (one + " " + other).strip());
+            row.set(column, (column.textIn(row) + " " + runner.number()).strip());
         }
         return row;
     }

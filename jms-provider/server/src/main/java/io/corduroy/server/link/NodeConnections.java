@@ -1,5 +1,6 @@
 package io.corduroy.server.link;
 
+import io.corduroy.protocol.frame.Row;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminColumn;
@@ -55,26 +56,6 @@ record NodeConnections(LinkContext context, ClientRegistry registry, QueryHandle
     }
 
     private Map<String, String> row(ClientLogin client, ServerLink link) {
-        return Map.of(
-                AdminColumn.CONNECTION.key(),
-                client.instance().toString(),
-                AdminColumn.CLIENT_ID.key(),
-                link.clientName().orElse(client.clientId()),
-                AdminColumn.USER.key(),
-                client.verifiedUser(),
-                AdminColumn.PEER.key(),
-                client.peer(),
-                AdminColumn.PRODUCT.key(),
-                client.product(),
-                AdminColumn.PROTOCOL.key(),
-                link.protocol(),
-                AdminColumn.STATUS.key(),
-                "connected",
-                AdminColumn.CONNECTED_MS.key(),
-                String.valueOf(link.ageMs()),
-                AdminColumn.NODE.key(),
-                String.valueOf(context.node()),
-                AdminColumn.PASSWORD_USED.key(),
-                link.standing().passwordUsed());
+        return new Row(AdminVerb.CONNECTION_LIST).set(AdminColumn.CONNECTION, client.instance().toString()).set(AdminColumn.CLIENT_ID, link.clientName().orElse(client.clientId())).set(AdminColumn.USER, client.verifiedUser()).set(AdminColumn.PEER, client.peer()).set(AdminColumn.PRODUCT, client.product()).set(AdminColumn.PROTOCOL, link.protocol()).set(AdminColumn.STATUS, "connected").set(AdminColumn.CONNECTED_MS, link.ageMs()).set(AdminColumn.NODE, context.node()).set(AdminColumn.PASSWORD_USED, link.standing().passwordUsed());
     }
 }

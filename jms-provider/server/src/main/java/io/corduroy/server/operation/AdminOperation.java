@@ -79,7 +79,7 @@ public final class AdminOperation {
         DestinationName name = request.destination();
         switch (verb) {
             case QUEUE_CREATE, TOPIC_CREATE -> new DestinationChanges(steps, request, timer).create(name);
-            case QUEUE_STAT, TOPIC_STAT -> steps.stat(name, found -> steps.finish(PartitionedRows.merge(found.rows())));
+            case QUEUE_STAT, TOPIC_STAT -> steps.stat(name, found -> steps.finish(List.of(PartitionedRows.merge(found.rows()))));
             case QUEUE_ALTER, TOPIC_ALTER, QUEUE_PAUSE, QUEUE_RESUME -> exclusively(request, AtomicChanges::alter);
             case QUEUE_DELETE, TOPIC_DELETE -> exclusively(request, AtomicChanges::delete);
             case SUBSCRIPTION_CREATE -> exclusively(request, AtomicChanges::createSubscription);
@@ -312,12 +312,12 @@ public final class AdminOperation {
             return;
         }
         boolean canForward =
-                !to.rows().get(0).getOrDefault(AdminColumn.KIND.key(), "").startsWith("temporary");
+                !AdminColumn.KIND.textIn(to.rows().get(0)).startsWith("temporary");
         IntPredicate reaches =
                 partition -> canForward || to.layout().partitions().contains(partition);
         for (Map<String, String> queuePartition : from.rows()) {
-            int partition = (int) PartitionedRows.number(queuePartition, AdminColumn.PARTITION);
-            if (!reaches.test(partition) && PartitionedRows.number(queuePartition, AdminColumn.MESSAGES) > 0) {
+            int partition = (int) AdminColumn.PARTITION.numberIn(queuePartition);
+            if (!reaches.test(partition) && AdminColumn.MESSAGES.numberIn(queuePartition) > 0) {
                 steps.refuse(
                         ErrorCode.INVALID_ARGUMENT,
                         to.name(),
@@ -368,8 +368,8 @@ public final class AdminOperation {
             List<Recipient> queuePartitions,
             List<Map<String, String>> earlier) {
         long left = request.limit()
-                - PartitionedRows.sum(earlier, AdminColumn.AFFECTED)
-                - PartitionedRows.sum(earlier, AdminColumn.SKIPPED);
+                - AdminColumn.AFFECTED.sumOf(earlier)
+                - AdminColumn.SKIPPED.sumOf(earlier);
         if (queuePartitions.isEmpty() || left <= 0) {
             steps.finish(List.of(PartitionedRows.affected(request.verb(), earlier)));
             return;

@@ -85,9 +85,7 @@ record AtomicChanges(AtomicAttempt attempt, AdminRequest request, AdminOperation
     void followRules(DestinationName name) {
         AdminSteps steps = attempt.steps();
         steps.statHome(name, found -> {
-            List<String> sources = List.of(found.rows()
-                    .get(0)
-                    .getOrDefault(AdminColumn.SOURCES.key(), "")
+            List<String> sources = List.of(AdminColumn.SOURCES.textIn(found.rows().get(0))
                     .split("; ", -1));
             if (Stream.of(request.required(AdminArgument.UNSET).split(",", -1))
                     .allMatch(key -> sources.contains(key + "=" + RuleRows.FOLLOWS_RULES))) {
@@ -219,7 +217,7 @@ record AtomicChanges(AtomicAttempt attempt, AdminRequest request, AdminOperation
                 onEach(queuePartitions.subList(0, 1), arguments),
                 prepared -> remove(
                         queuePartitions.subList(1, queuePartitions.size()),
-                        left - PartitionedRows.sum(prepared.rows(), AdminColumn.AFFECTED)));
+                        left - AdminColumn.AFFECTED.sumOf(prepared.rows())));
     }
 
     private List<Step> onEach(List<Recipient> queuePartitions, Map<String, String> arguments) {

@@ -1,5 +1,6 @@
 package io.corduroy.server.operation;
 
+import io.corduroy.protocol.frame.Row;
 import io.corduroy.client.engine.AdminClient;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.protocol.AdminArgument;
@@ -57,8 +58,8 @@ final class DeadLetterRetry {
         Map<Target, Long> counts = new LinkedHashMap<>();
         for (Map<String, String> row : rows) {
             Target target = new Target(
-                    row.getOrDefault(AdminColumn.TARGET.key(), ""), row.getOrDefault(AdminColumn.DETAIL.key(), ""));
-            counts.merge(target, PartitionedRows.number(row, AdminColumn.MESSAGES), Long::sum);
+                    AdminColumn.TARGET.textIn(row), AdminColumn.DETAIL.textIn(row));
+            counts.merge(target, AdminColumn.MESSAGES.numberIn(row), Long::sum);
         }
         next(counts.entrySet().iterator());
     }
@@ -87,9 +88,9 @@ final class DeadLetterRetry {
                         Map<String, String> moved = PartitionedRows.affected(request.verb(), rows);
                         report(
                                 queue,
-                                PartitionedRows.number(moved, AdminColumn.AFFECTED),
-                                PartitionedRows.number(moved, AdminColumn.SKIPPED),
-                                moved.getOrDefault(AdminColumn.DETAIL.key(), ""));
+                                AdminColumn.AFFECTED.numberIn(moved),
+                                AdminColumn.SKIPPED.numberIn(moved),
+                                AdminColumn.DETAIL.textIn(moved));
                     }
                     then.run();
                 },
@@ -99,7 +100,7 @@ final class DeadLetterRetry {
                         report(queue, 0, count, failure.text());
                         then.run();
                     } else {
-                        boolean moved = !dryRun && PartitionedRows.sum(result, AdminColumn.AFFECTED) > 0;
+                        boolean moved = !dryRun && AdminColumn.AFFECTED.sumOf(result) > 0;
                         completion.onFailed(
                                 AdminClient.interrupted(request, moved ? AdminSteps.partlyDone(failure) : failure));
                     }
@@ -119,7 +120,7 @@ final class DeadLetterRetry {
         boolean mayStop = !target.getOrDefault(DestinationSetting.MAX_BYTES.key(), "unlimited")
                         .equals("unlimited")
                 || (!most.equals("unlimited")
-                        && PartitionedRows.number(target, AdminColumn.MESSAGES) + wanted > Long.parseLong(most));
+                        && AdminColumn.MESSAGES.numberIn(target) + wanted > Long.parseLong(most));
         return mayStop ? "the retry stops when the queue reaches its max-messages or max-bytes" : "";
     }
 
@@ -131,11 +132,6 @@ final class DeadLetterRetry {
 
     private void report(String target, long affected, long skipped, String detail) {
         left -= affected;
-        Map<String, String> row = new LinkedHashMap<>();
-        row.put(AdminColumn.TARGET.key(), target);
-        row.put(AdminColumn.AFFECTED.key(), String.valueOf(affected));
-        row.put(AdminColumn.SKIPPED.key(), String.valueOf(skipped));
-        row.put(AdminColumn.DETAIL.key(), detail);
-        result.add(row);
+        result.add(new Row(request.verb()).set(AdminColumn.TARGET, target).set(AdminColumn.AFFECTED, affected).set(AdminColumn.SKIPPED, skipped).set(AdminColumn.DETAIL, detail));
     }
 }

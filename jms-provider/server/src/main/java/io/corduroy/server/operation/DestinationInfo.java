@@ -69,6 +69,6 @@ record DestinationInfo(DestinationName name, int homePartition, QueueLayout layo
     }
 
     long count(AdminColumn column) {
-        return PartitionedRows.number(PartitionedRows.merge(rows).get(0), column);
+        return column.numberIn(PartitionedRows.merge(rows));
     }
 }

@@ -25,8 +25,8 @@ final class EvenPlacement {
     static void extend(AdminSteps steps, List<Integer> placed, int count, Consumer<String> then) {
         steps.askAll(AdminVerb.NODE_STAT, Map.of(), rows -> {
             List<Integer> byLoad = rows.stream()
-                    .sorted(Comparator.comparingLong(row -> PartitionedRows.number(row, AdminColumn.DESTINATIONS)))
-                    .map(row -> (int) PartitionedRows.number(row, AdminColumn.PARTITION))
+                    .sorted(Comparator.comparingLong(AdminColumn.DESTINATIONS::numberIn))
+                    .map(row -> (int) AdminColumn.PARTITION.numberIn(row))
                     .toList();
             List<Integer> layout = new ArrayList<>(placed);
             while (layout.size() < count) {

@@ -123,8 +123,8 @@ final class PartitionAddition {
                 present -> steps.ask(first, AdminVerb.SUBSCRIPTION_LIST, topic, wanted -> {
                     List<Map<String, String>> missing = durableOnlyIn(wanted, present);
                     complete &= missing.isEmpty()
-                            && PartitionedRows.sum(present, AdminColumn.CONSUMERS)
-                                    >= PartitionedRows.sum(wanted, AdminColumn.CONSUMERS)
+                            && AdminColumn.CONSUMERS.sumOf(present)
+                                    >= AdminColumn.CONSUMERS.sumOf(wanted)
                             && present.size() >= wanted.size();
                     List<Map<String, String>> deleted = durableOnlyIn(present, wanted);
                     complete &= deleted.isEmpty();
@@ -142,7 +142,7 @@ final class PartitionAddition {
 
     private void copy(Map<String, String> row, Recipient to, Runnable then) {
         Map<String, String> arguments = definitionOf(row);
-        arguments.put(AdminColumn.USER.key(), row.getOrDefault(AdminColumn.USER.key(), ""));
+        arguments.put(AdminColumn.USER.key(), AdminColumn.USER.textIn(row));
         steps.ask(to, AdminVerb.SUBSCRIPTION_CREATE, arguments, created -> then.run());
     }
 
@@ -158,7 +158,7 @@ final class PartitionAddition {
     }
 
     private static boolean isDurable(Map<String, String> row) {
-        return row.getOrDefault(AdminColumn.KIND.key(), "").endsWith("-durable");
+        return AdminColumn.KIND.textIn(row).endsWith("-durable");
     }
 
     private static Map<String, String> identityOf(Map<String, String> row) {

@@ -55,7 +55,7 @@ record PartitionedSubscription(AdminSteps steps, AdminRequest request) {
                 MISSING,
                 rows -> steps.ask(queuePartitions.get(0), request.verb(), request.arguments(), first -> {
                     rows.addAll(0, first);
-                    steps.finish(PartitionedRows.merge(rows));
+                    steps.finish(List.of(PartitionedRows.merge(rows)));
                 }));
     }
 }

@@ -132,7 +132,7 @@ final class ReplayOperation {
                 then.run();
             } else {
                 withoutMessage.forEach(queuePartition ->
-                        queuePartition.arguments.put(pointKey, cell(others.get(0), AdminColumn.TIME)));
+                        queuePartition.arguments.put(pointKey, AdminColumn.TIME.textIn(others.get(0).row)));
                 check(then);
             }
         });
@@ -207,13 +207,13 @@ final class ReplayOperation {
     private static List<Map<String, String>> merge(List<Map<String, String>> rows) {
         Map<String, String> whole = new LinkedHashMap<>(rows.isEmpty() ? Map.of() : rows.get(0));
         for (AdminColumn column : List.of(AdminColumn.AFFECTED, AdminColumn.SKIPPED)) {
-            whole.put(column.key(), Long.toString(PartitionedRows.sum(rows, column)));
+            whole.put(column.key(), Long.toString(column.sumOf(rows)));
         }
         whole.put(
                 AdminColumn.DETAIL.key(),
                 rows.stream()
                         .flatMap(row -> Stream.of(
-                                row.getOrDefault(AdminColumn.DETAIL.key(), "").split("; ", -1)))
+                                AdminColumn.DETAIL.textIn(row).split("; ", -1)))
                         .filter(note -> !note.isEmpty())
                         .distinct()
                         .collect(Collectors.joining("; ")));
@@ -247,9 +247,7 @@ final class ReplayOperation {
                 .findFirst();
     }
 
-    private static String cell(QueuePartitionCall queuePartition, AdminColumn column) {
-        return queuePartition.row.getOrDefault(column.key(), "");
-    }
+    
 
     private void refuse(String text) {
         completion.onFailed(Failure.invalid(text));

@@ -90,7 +90,7 @@ final class RoutingSteps {
         }
         steps.askAll(AdminVerb.TOPIC_BINDINGS, Map.of(AdminArgument.QUEUE.key(), name), rows -> {
             rows.stream()
-                    .map(row -> row.getOrDefault(AdminColumn.TOPIC.key(), ""))
+                    .map(AdminColumn.TOPIC::textIn)
                     .distinct()
                     .forEach(topic -> found.add(new Binding(topic, name).arguments()));
             then.accept(found);

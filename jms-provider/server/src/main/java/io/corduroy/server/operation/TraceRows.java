@@ -1,5 +1,6 @@
 package io.corduroy.server.operation;
 
+import io.corduroy.protocol.frame.Row;
 import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
@@ -25,11 +26,11 @@ final class TraceRows {
         Map<String, List<Map<String, String>>> byTime =
                 new TreeMap<>(Comparator.comparing(String::isEmpty).thenComparing(Comparator.naturalOrder()));
         for (Map<String, String> row : rows) {
-            String time = row.getOrDefault(AdminColumn.TIME.key(), "");
+            String time = AdminColumn.TIME.textIn(row);
             String rank = time.isEmpty()
                     ? time
                     : latest.merge(
-                            row.getOrDefault(AdminColumn.PARTITION.key(), ""),
+                            AdminColumn.PARTITION.textIn(row),
                             time,
                             (a, b) -> a.compareTo(b) < 0 ? b : a);
             byTime.computeIfAbsent(rank, any -> new ArrayList<>()).add(row);
@@ -37,7 +38,7 @@ final class TraceRows {
         List<Map<String, String>> merged = new ArrayList<>();
         byTime.values().forEach(merged::addAll);
         boolean left = rows.stream()
-                .anyMatch(row -> row.getOrDefault(AdminColumn.NAME.key(), "").startsWith(DestinationName.OUTBOX_PREFIX)
+                .anyMatch(row -> AdminColumn.NAME.textIn(row).startsWith(DestinationName.OUTBOX_PREFIX)
                         && is(row, "acknowledged"));
         if (left && rows.stream().noneMatch(row -> is(row, "forwarded"))) {
             merged.add(unknown("it was passed to another partition, where no record of it was found"));
@@ -50,10 +51,6 @@ final class TraceRows {
     }
 
     private static Map<String, String> unknown(String detail) {
-        Map<String, String> row = new LinkedHashMap<>();
-        VerbSpec.of(AdminVerb.MESSAGE_TRACE).columns().forEach(column -> row.put(column, ""));
-        row.put(AdminColumn.EVENT.key(), "unknown");
-        row.put(AdminColumn.DETAIL.key(), detail);
-        return row;
+        return new Row(AdminVerb.MESSAGE_TRACE).set(AdminColumn.EVENT, "unknown").set(AdminColumn.DETAIL, detail);
     }
 }

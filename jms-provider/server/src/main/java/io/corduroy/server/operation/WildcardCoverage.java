@@ -53,10 +53,10 @@ record WildcardCoverage(AdminSteps steps, AdminOperation.Timer timer, Destinatio
                 rows -> {
                     Map<String, Long> counts = new TreeMap<>();
                     for (Map<String, String> row : rows) {
-                        TopicPattern.of(new DestinationName(topic.kind(), row.getOrDefault(AdminColumn.NAME.key(), "")))
+                        TopicPattern.of(new DestinationName(topic.kind(), AdminColumn.NAME.textIn(row)))
                                 .filter(pattern -> pattern.matches(topic.name()))
                                 .ifPresent(pattern -> counts.put(
-                                        pattern.toString(), PartitionedRows.number(row, AdminColumn.SUBSCRIPTIONS)));
+                                        pattern.toString(), AdminColumn.SUBSCRIPTIONS.numberIn(row)));
                     }
                     then.accept(counts);
                 });

@@ -21,11 +21,11 @@ final class AclGrants {
     /** From the rows of {@code acl list}. */
     AclGrants(List<Map<String, String>> rows) {
         for (Map<String, String> row : rows) {
-            AclRight.named(row.getOrDefault(AdminColumn.RULE.key(), ""))
+            AclRight.named(AdminColumn.RULE.textIn(row))
                     .ifPresent(right -> Grantee.ofRule(
                                     right.type,
-                                    row.getOrDefault(AdminColumn.PRINCIPAL.key(), ""),
-                                    row.getOrDefault(AdminColumn.RULE_VALUE.key(), ""))
+                                    AdminColumn.PRINCIPAL.textIn(row),
+                                    AdminColumn.RULE_VALUE.textIn(row))
                             .ifPresent(grantee -> grants.computeIfAbsent(grantee, any -> EnumSet.noneOf(AclRight.class))
                                     .add(right)));
         }

@@ -69,7 +69,7 @@ final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsRequestData>
                     if (rows.isEmpty()) {
                         throw Errors.LEADER_NOT_AVAILABLE.exception("the partition is still being created");
                     }
-                    return Long.parseLong(rows.get(0).getOrDefault(AdminColumn.START_OFFSET.key(), ""));
+                    return Long.parseLong(AdminColumn.START_OFFSET.textIn(rows.get(0)));
                 })
                 .handle((startOffset, failure) -> failure == null
                         ? result.setLowWatermark(startOffset)

@@ -19,7 +19,7 @@ final class LayoutRows {
     private LayoutRows() {}
 
     static String nameIn(Map<String, String> row) {
-        return row.getOrDefault(AdminColumn.NAME.key(), "");
+        return AdminColumn.NAME.textIn(row);
     }
 
     static boolean isStream(Map<String, String> row) {
@@ -65,6 +65,6 @@ final class LayoutRows {
         if (logId == 0) { // the image is older than the first leader of the log
             throw LayoutQueries.offline(home);
         }
-        return Topic.of(nameIn(row), row.getOrDefault(AdminColumn.TOPIC_ID.key(), ""), layout, logId);
+        return Topic.of(nameIn(row), AdminColumn.TOPIC_ID.textIn(row), layout, logId);
     }
 }

@@ -83,16 +83,14 @@ record LogDirsHandler(NodeConfig config, Topology topology) implements ApiHandle
                         : CompletableFuture.failedFuture(failure))
                 .thenApply(rows -> described.setPartitions(rows.stream()
                         .map(row -> new DescribeLogDirsPartition()
-                                .setPartitionIndex((int) number(row, AdminColumn.STREAM_PARTITION))
-                                .setPartitionSize(number(row, AdminColumn.RETAINED_BYTES)))
+                                .setPartitionIndex((int) AdminColumn.STREAM_PARTITION.numberIn(row))
+                                .setPartitionSize(AdminColumn.RETAINED_BYTES.numberIn(row)))
                         .filter(each ->
                                 each.partitionIndex() < topic.partitionCount() && included.test(each.partitionIndex()))
                         .toList()));
     }
 
-    private static long number(Map<String, String> row, AdminColumn column) {
-        return Long.parseLong(row.getOrDefault(column.key(), ""));
-    }
+    
 
     private DescribeLogDirsResult directory() {
         return config.dataDirectory()

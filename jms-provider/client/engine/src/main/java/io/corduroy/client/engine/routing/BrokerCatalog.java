@@ -42,7 +42,7 @@ final class BrokerCatalog {
         listNamed(
                 name,
                 completion.after(rows -> completion.onDone(rows.stream()
-                        .anyMatch(row -> !cell(row, AdminColumn.KIND).startsWith("temporary")))));
+                        .anyMatch(row -> !AdminColumn.KIND.textIn(row).startsWith("temporary")))));
     }
 
     private void listNamed(DestinationName name, Completion<List<Map<String, String>>> completion) {
@@ -76,7 +76,7 @@ final class BrokerCatalog {
         repeating(
                 (engine, reply) -> AdminClient.execute(engine, AdminVerb.TOPIC_LIST, arguments, reply),
                 completion.after(rows -> completion.onDone(rows.stream()
-                        .map(row -> new DestinationName(DestinationName.Kind.TOPIC, cell(row, AdminColumn.NAME)))
+                        .map(row -> new DestinationName(DestinationName.Kind.TOPIC, AdminColumn.NAME.textIn(row)))
                         .flatMap(name -> TopicPattern.of(name).stream())
                         .anyMatch(pattern -> pattern.matches(topic)))));
     }
@@ -109,8 +109,8 @@ final class BrokerCatalog {
                 spec.name(),
                 completion.after(rows -> {
                     rows.stream()
-                            .filter(row -> cell(row, AdminColumn.KIND).endsWith("durable") == durable
-                                    && cell(row, AdminColumn.CLIENT_ID).equals(spec.clientId()))
+                            .filter(row -> AdminColumn.KIND.textIn(row).endsWith("durable") == durable
+                                    && AdminColumn.CLIENT_ID.textIn(row).equals(spec.clientId()))
                             .forEach(found::add);
                     next.run();
                 }));
@@ -127,11 +127,11 @@ final class BrokerCatalog {
 
     static Stored stored(Map<String, String> row) {
         return new Stored(
-                new DestinationName(DestinationName.Kind.TOPIC, cell(row, AdminColumn.TOPIC)),
-                cell(row, AdminColumn.KIND).startsWith("shared")
+                new DestinationName(DestinationName.Kind.TOPIC, AdminColumn.TOPIC.textIn(row)),
+                AdminColumn.KIND.textIn(row).startsWith("shared")
                         ? SubscriptionSpec.Kind.SHARED_DURABLE
                         : SubscriptionSpec.Kind.UNSHARED_DURABLE,
-                !cell(row, AdminColumn.CONSUMERS).equals("0"));
+                !AdminColumn.CONSUMERS.textIn(row).equals("0"));
     }
 
     /** Adds the stored selector and {@code noLocal}. */
@@ -149,8 +149,8 @@ final class BrokerCatalog {
                             spec.kind(),
                             spec.clientId(),
                             spec.name(),
-                            cell(row, AdminColumn.NO_LOCAL).equals("true"));
-                    completion.onDone(new ConsumerTarget(topic, stored, cell(row, AdminColumn.SELECTOR), false, 0));
+                            AdminColumn.NO_LOCAL.textIn(row).equals("true"));
+                    completion.onDone(new ConsumerTarget(topic, stored, AdminColumn.SELECTOR.textIn(row), false, 0));
                 }));
     }
 
@@ -167,7 +167,7 @@ final class BrokerCatalog {
         repeating(
                 (engine, reply) -> engine.admin(partition, verb.key(), arguments, reply),
                 completion.after(rows -> completion.onDone(rows.stream()
-                        .filter(row -> cell(row, column).equals(name))
+                        .filter(row -> column.textIn(row).equals(name))
                         .toList())));
     }
 
@@ -184,7 +184,5 @@ final class BrokerCatalog {
         })));
     }
 
-    static String cell(Map<String, String> row, AdminColumn column) {
-        return row.getOrDefault(column.key(), "");
-    }
+    
 }

@@ -28,11 +28,11 @@ record CoveredQueues(BrokerCatalog catalog) {
             }
             catalog.queuesStartingWith(consumer + VirtualQueue.TOPIC_PREFIX, NameProblems.checking(failed, rows -> {
                 for (Map<String, String> row : rows) {
-                    String other = BrokerCatalog.cell(row, AdminColumn.NAME);
+                    String other = AdminColumn.NAME.textIn(row);
                     if (other.startsWith(consumer)
                             && pattern.get().matches(other.substring(consumer.length()))
-                            && BrokerCatalog.cell(row, AdminColumn.CONSUMERS).equals("0")) {
-                        throw refusal(name, other, BrokerCatalog.cell(row, AdminColumn.MESSAGES));
+                            && AdminColumn.CONSUMERS.textIn(row).equals("0")) {
+                        throw refusal(name, other, AdminColumn.MESSAGES.textIn(row));
                     }
                 }
                 next.run();

@@ -84,7 +84,7 @@ public final class NameTranslator {
         }
 
         private static LongStream counts(List<Map<String, String>> rows, AdminColumn column) {
-            return rows.stream().mapToLong(row -> Long.parseLong("0" + BrokerCatalog.cell(row, column)));
+            return rows.stream().mapToLong(column::numberIn);
         }
     }
 
