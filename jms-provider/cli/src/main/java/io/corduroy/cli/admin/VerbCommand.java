@@ -1,5 +1,6 @@
 package io.corduroy.cli.admin;
 
+import io.corduroy.cli.output.TypedCells;
 import io.corduroy.cli.cluster.ClusterCheck;
 import io.corduroy.cli.cluster.GrowthNotice;
 import io.corduroy.cli.cluster.LoadSample;
@@ -217,7 +218,7 @@ public final class VerbCommand implements Callable<Integer> {
             columns.retainAll(List.of(AdminColumn.AFFECTED.key()));
             shown.forEach(row -> row.keySet().retainAll(columns));
         }
-        output.print(columns, shown, spec);
+        output.print(columns, TypedCells.of(shown), spec);
     }
 
     /** Only the arguments that were given, so that the broker's defaults apply to the others. */

@@ -1,5 +1,6 @@
 package io.corduroy.cli.cluster;
 
+import io.corduroy.cli.output.TypedCells;
 import io.corduroy.cli.cluster.ScalingAdvisor.Advice;
 import io.corduroy.cli.command.Action;
 import io.corduroy.cli.command.CommandFailure;
@@ -129,21 +130,19 @@ final class ClusterAdvise extends Action.OnServer {
         }
     }
 
-    private Map<String, String> row(Advice advice) {
+    private Map<String, Object> row(Advice advice) {
         LogLoad log = advice.log();
-        Map<String, String> row = new LinkedHashMap<>();
-        row.put("partition", String.valueOf(log.partition()));
-        row.put("node", String.valueOf(log.node()));
-        row.put("send-rate", AdminColumn.formatRate(log.rates().sent()));
-        row.put("ack-rate", AdminColumn.formatRate(log.rates().acknowledged()));
-        row.put("byte-rate", String.valueOf(Math.round(log.rates().bytes())));
-        row.put("fsync-rate", AdminColumn.formatRate(log.rates().fsyncs()));
+        Map<String, Object> row = new LinkedHashMap<>();
+        row.put("partition", log.partition());
+        row.put("node", log.node());
+        row.put("send-rate", rate(log.rates().sent()));
+        row.put("ack-rate", rate(log.rates().acknowledged()));
+        row.put("byte-rate", Math.round(log.rates().bytes()));
+        row.put("fsync-rate", rate(log.rates().fsyncs()));
         row.put("loop-percent", percent(log.busy().loop()));
         row.put("disk-percent", percent(log.busy().disk()));
         row.put("limit", advice.limit().name().toLowerCase(Locale.ROOT).replace('_', '-'));
-        row.put(
-                "busiest",
-                log.busiest().stream()
+        row.put("busiest", log.busiest().stream()
                         .limit(LISTED_DESTINATIONS)
                         .map(each -> each.kind() + ":" + each.name())
                         .collect(Collectors.joining(" ")));
@@ -154,8 +153,12 @@ final class ClusterAdvise extends Action.OnServer {
         return row;
     }
 
-    /** A flush counts when it ends, so a share can exceed 1. */
-    private static String percent(double share) {
-        return String.valueOf(Math.min(100, Math.round(100 * share)));
+    private static Object rate(double perSecond) {
+return TypedCells.number(AdminColumn.formatRate(perSecond));
+}
+
+/** A flush counts when it ends, so a share can exceed 1. */
+    private static long percent(double share) {
+return Math.min(100, Math.round(100 * share));
     }
 }

@@ -1,5 +1,6 @@
 package io.corduroy.cli.cluster;
 
+import io.corduroy.cli.output.TypedCells;
 import io.corduroy.cli.command.Action;
 import io.corduroy.cli.command.ExitCode;
 import io.corduroy.cli.command.OfflineDirectoryOptions;
@@ -126,18 +127,16 @@ final class ClusterRecover extends Action {
                                 + " directories; \"corduroy cluster join\" assigns replicas to them.");
     }
 
-    private static Map<String, String> row(Found found, boolean taken) {
+    private static Map<String, Object> row(Found found, boolean taken) {
         Copy copy = found.copy();
-        Map<String, String> row = new LinkedHashMap<>();
-        row.put("partition", String.valueOf(copy.partition()));
-        row.put("epoch", String.valueOf(copy.epoch()));
-        row.put("end", String.valueOf(copy.endPosition()));
-        row.put(
-                "last",
-                copy.lastTimestampMs() == 0
+        Map<String, Object> row = new LinkedHashMap<>();
+        row.put("partition", copy.partition());
+        row.put("epoch", copy.epoch());
+        row.put("end", copy.endPosition());
+        row.put("last", copy.lastTimestampMs() == 0
                         ? ""
                         : Instant.ofEpochMilli(copy.lastTimestampMs()).toString());
-        row.put("copies", numbers(copy.voters()));
+        row.put("copies", TypedCells.number(numbers(copy.voters())));
         row.put("directory", found.node().location());
         row.put("taken", taken ? "yes" : "");
         return row;

@@ -1,5 +1,6 @@
 package io.corduroy.cli.logdump;
 
+import io.corduroy.cli.output.TypedCells;
 import io.corduroy.broker.state.StateMismatch;
 import io.corduroy.broker.storage.CheckpointCheck;
 import io.corduroy.cli.command.CommandFailure;
@@ -76,7 +77,7 @@ public final class LogCommand extends CommandGroup {
                             from,
                             (file, batch) -> {
                                 for (int i = 0; i < batch.recordCount() && left[0] > 0; i++, left[0]--) {
-                                    Map<String, String> row = new LinkedHashMap<>(Map.of("log", log.getKey()));
+                                    Map<String, Object> row = new LinkedHashMap<>(Map.of("log", log.getKey()));
                                     row.putAll(printer.row(batch, i));
                                     out.println(output.isJson() ? JsonRows.object(row) : line(row));
                                 }
@@ -98,7 +99,7 @@ public final class LogCommand extends CommandGroup {
             @Parameters(paramLabel = "DIR", description = "Data directory or partition directory.") Path directory,
             @Mixin OutputOption output)
             throws IOException {
-        List<Map<String, String>> rows = new ArrayList<>();
+        List<Map<String, Object>> rows = new ArrayList<>();
         boolean damaged = false;
         for (Map.Entry<String, Path> log : logs(directory).entrySet()) {
             List<LogInspector.Problem> problems = inspector(log.getValue()).verify(progress());
@@ -107,7 +108,7 @@ public final class LogCommand extends CommandGroup {
                         log.getKey(),
                         each.severity(),
                         each.file(),
-                        String.valueOf(each.position()),
+                        each.position(),
                         each.found(),
                         each.expected()));
             }
@@ -129,9 +130,9 @@ public final class LogCommand extends CommandGroup {
         return damaged ? ExitCode.DAMAGED : ExitCode.OK;
     }
 
-    private static Map<String, String> row(
-            String log, Enum<?> severity, String file, String position, String found, String expected) {
-        Map<String, String> row = new LinkedHashMap<>();
+    private static Map<String, Object> row(
+            String log, Enum<?> severity, String file, Object position, String found, String expected) {
+        Map<String, Object> row = new LinkedHashMap<>();
         row.put("log", log);
         row.put("severity", severity.name().toLowerCase(Locale.ROOT).replace('_', '-'));
         row.put("file", file);
@@ -163,7 +164,7 @@ public final class LogCommand extends CommandGroup {
             @Parameters(paramLabel = "DIR", description = "Data directory or partition directory.") Path directory,
             @Mixin OutputOption output)
             throws IOException {
-        List<Map<String, String>> rows = new ArrayList<>();
+        List<Map<String, Object>> rows = new ArrayList<>();
         boolean damaged = false;
         for (Map.Entry<String, Path> log : logs(directory).entrySet()) {
             LogInspector.Statistics statistics = inspector(log.getValue()).statistics(progress());
@@ -174,28 +175,30 @@ public final class LogCommand extends CommandGroup {
         return damaged ? ExitCode.DAMAGED : ExitCode.OK;
     }
 
-    private static Map<String, String> row(String name, LogInspector.Statistics statistics) {
-        Map<String, String> row = new LinkedHashMap<>();
+    private static Map<String, Object> row(String name, LogInspector.Statistics statistics) {
+        Map<String, Object> row = new LinkedHashMap<>();
         row.put("log", name);
-        row.put("segments", String.valueOf(statistics.segmentFiles()));
-        row.put("segment-bytes", String.valueOf(statistics.segmentFileBytes()));
-        row.put("spares", String.valueOf(statistics.spareFiles()));
-        row.put("checkpoints", String.valueOf(statistics.checkpointFiles()));
-        row.put("batches", String.valueOf(statistics.batches()));
-        row.put("records", String.valueOf(statistics.records()));
+        row.put("segments", statistics.segmentFiles());
+        row.put("segment-bytes", statistics.segmentFileBytes());
+        row.put("spares", statistics.spareFiles());
+        row.put("checkpoints", statistics.checkpointFiles());
+        row.put("batches", statistics.batches());
+        row.put("records", statistics.records());
         // Only the state machine knows which records are live, so this count needs a checkpoint.
-        row.put(
-                "live-at-checkpoint",
-                statistics.checkpointFiles() == 0 ? "" : String.valueOf(statistics.liveRecords()));
-        row.put("first", String.valueOf(statistics.firstPosition()));
-        row.put("end", String.valueOf(statistics.endPosition()));
-        row.put("epoch", String.valueOf(statistics.lastEpoch()));
-        row.put("records-per-batch", String.format(Locale.ROOT, "%.1f", statistics.recordsPerBatch()));
-        row.put("log-bytes-per-record", String.format(Locale.ROOT, "%.1f", statistics.overheadBytesPerRecord()));
+        row.put("live-at-checkpoint", statistics.checkpointFiles() == 0 ? "" : statistics.liveRecords());
+        row.put("first", statistics.firstPosition());
+        row.put("end", statistics.endPosition());
+        row.put("epoch", statistics.lastEpoch());
+        row.put("records-per-batch", oneDecimal(statistics.recordsPerBatch()));
+        row.put("log-bytes-per-record", oneDecimal(statistics.overheadBytesPerRecord()));
         return row;
     }
 
-    /** A data directory's partitions by name, or the one log that the directory is. */
+    private static Object oneDecimal(double value) {
+return TypedCells.number(String.format(Locale.ROOT, "%.1f", value));
+}
+
+/** A data directory's partitions by name, or the one log that the directory is. */
     private static Map<String, Path> logs(Path directory) throws IOException {
         if (!Files.isDirectory(directory)) {
             throw new CommandFailure(ExitCode.NOT_FOUND, directory + ": no such directory");
@@ -246,7 +249,7 @@ public final class LogCommand extends CommandGroup {
         return problems.stream().anyMatch(problem -> problem.severity() == LogInspector.Severity.DAMAGE);
     }
 
-    private static String line(Map<String, String> row) {
+    private static String line(Map<String, Object> row) {
         return row.entrySet().stream()
                 .map(cell -> cell.getKey() + "=" + cell.getValue())
                 .collect(Collectors.joining(" "));

@@ -25,16 +25,16 @@ final class RecordPrinter {
     private final BodyChunkRecord chunk = new BodyChunkRecord();
     private final RelocatedRecord relocated = new RelocatedRecord();
 
-    Map<String, String> row(RecordBatch batch, int index) {
+    Map<String, Object> row(RecordBatch batch, int index) {
         ByteBuffer record = batch.record(index);
         // The messages of a Kafka batch, after its first, have empty records.
         int type = record.hasRemaining() ? record.get(record.position()) & 0xFF : RecordType.KAFKA_BATCH;
-        Map<String, String> row = new LinkedHashMap<>();
-        row.put("position", String.valueOf(batch.position()));
-        row.put("index", String.valueOf(index));
-        row.put("epoch", String.valueOf(batch.epoch()));
+        Map<String, Object> row = new LinkedHashMap<>();
+        row.put("position", batch.position());
+        row.put("index", index);
+        row.put("epoch", batch.epoch());
         row.put("written", Instant.ofEpochMilli(batch.baseTimestampMs()).toString());
-        row.put("bytes", String.valueOf(record.remaining()));
+        row.put("bytes", record.remaining());
         row.put("record", NAMES.getOrDefault(type, "unknown type " + type));
         try {
             if (type == RecordType.KAFKA_BATCH && KafkaBatchRecord.isIn(batch)) {
@@ -49,7 +49,7 @@ final class RecordPrinter {
     }
 
     /** Adds the fields of a message or chunk, also if it was relocated. */
-    private void add(Map<String, String> row, int type, ByteBuffer record, long baseTimestampMs) {
+    private void add(Map<String, Object> row, int type, ByteBuffer record, long baseTimestampMs) {
         if (type == RecordType.MESSAGE) {
             addMessage(row, record, baseTimestampMs);
         } else if (type == RecordType.CHUNK) {
@@ -64,34 +64,34 @@ final class RecordPrinter {
         }
     }
 
-    private static void addKafkaMessage(Map<String, String> row, KafkaBatchRecord batch, int number) {
-        row.put("destination", String.valueOf(batch.destination()));
-        row.put("producer", String.valueOf(batch.producer()));
-        row.put("sequence", String.valueOf(batch.firstSequence() + number));
+    private static void addKafkaMessage(Map<String, Object> row, KafkaBatchRecord batch, int number) {
+        row.put("destination", batch.destination());
+        row.put("producer", batch.producer());
+        row.put("sequence", batch.firstSequence() + number);
     }
 
-    private void addChunk(Map<String, String> row, ByteBuffer record) {
+    private void addChunk(Map<String, Object> row, ByteBuffer record) {
         chunk.read(record);
-        row.put("producer", String.valueOf(chunk.producer()));
-        row.put("sequence", String.valueOf(chunk.sequence()));
-        row.put("chunk", String.valueOf(chunk.chunk()));
-        row.put("chunk-bytes", String.valueOf(chunk.bytes().remaining()));
+        row.put("producer", chunk.producer());
+        row.put("sequence", chunk.sequence());
+        row.put("chunk", chunk.chunk());
+        row.put("chunk-bytes", chunk.bytes().remaining());
     }
 
-    private void addMessage(Map<String, String> row, ByteBuffer record, long baseTimestampMs) {
+    private void addMessage(Map<String, Object> row, ByteBuffer record, long baseTimestampMs) {
         message.read(record, baseTimestampMs);
-        row.put("destination", String.valueOf(message.destination()));
-        row.put("producer", String.valueOf(message.producer()));
-        row.put("sequence", String.valueOf(message.sequence()));
-        row.put("priority", String.valueOf(message.priority()));
+        row.put("destination", message.destination());
+        row.put("producer", message.producer());
+        row.put("sequence", message.sequence());
+        row.put("priority", message.priority());
         row.put("sent", Instant.ofEpochMilli(message.timestampMs()).toString());
         if (message.transaction() != 0) {
             row.put("transaction", String.valueOf(message.transaction()));
         }
         if (message.chunks() != 0) {
-            row.put("chunks", String.valueOf(message.chunks()));
+            row.put("chunks", message.chunks());
         }
-        row.put("message-bytes", String.valueOf(message.message().remaining()));
+        row.put("message-bytes", message.message().remaining());
     }
 
     /** Finds the record type names by reflection, so that a new type needs no second list. */

@@ -162,7 +162,7 @@ final class MessageConsume extends Action.OnServer {
 
     private static String headerLine(Message message) throws JMSException {
         return MessageRow.headers(message).entrySet().stream()
-                .filter(cell -> !cell.getValue().isEmpty())
+                .filter(cell -> !cell.getValue().equals(""))
                 .map(cell -> cell.getKey() + "=" + cell.getValue())
                 .collect(Collectors.joining(" ", "# ", ""));
     }

@@ -87,13 +87,13 @@ public final class MessagePeek extends Action.OnServer {
                 destination.isQueue() ? AdminVerb.QUEUE_STAT : AdminVerb.TOPIC_STAT,
                 Map.of(AdminArgument.NAME.key(), destination.name().name()));
         connection.start();
-        List<Map<String, String>> rows = new ArrayList<>();
+        List<Map<String, Object>> rows = new ArrayList<>();
         try (Session session = connection.createSession(Session.AUTO_ACKNOWLEDGE)) {
             BrowsedMessages messages = (BrowsedMessages) look(connection, session);
             while (rows.size() < count && messages.hasMoreElements()) {
                 String address = messages.nextAddress().toString();
                 Message message = messages.nextElement();
-                Map<String, String> row = new LinkedHashMap<>();
+                Map<String, Object> row = new LinkedHashMap<>();
                 if (delayed) {
                     row.put(
                             "due",

@@ -33,20 +33,20 @@ final class MessageRow {
 
     private MessageRow() {}
 
-    static Map<String, String> of(Message message, boolean json) throws JMSException {
-        Map<String, String> row = json ? jsonHeaders(message) : headers(message);
+    static Map<String, Object> of(Message message, boolean json) throws JMSException {
+        Map<String, Object> row = json ? jsonHeaders(message) : headers(message);
         String body = MessageBody.preview(message);
         row.put("body", json ? body : excerpt(body));
         return row;
     }
 
     /** All columns except the body. */
-    static Map<String, String> headers(Message message) throws JMSException {
-        Map<String, String> row = new LinkedHashMap<>();
+    static Map<String, Object> headers(Message message) throws JMSException {
+        Map<String, Object> row = new LinkedHashMap<>();
         row.put("id", text(message.getJMSMessageID()));
         row.put("timestamp", time(message.getJMSTimestamp()));
-        row.put("priority", String.valueOf(message.getJMSPriority()));
-        row.put("persistent", String.valueOf(message.getJMSDeliveryMode() == DeliveryMode.PERSISTENT));
+        row.put("priority", message.getJMSPriority());
+        row.put("persistent", message.getJMSDeliveryMode() == DeliveryMode.PERSISTENT);
         row.put("deliveries", deliveries(message));
         row.put("expires", time(message.getJMSExpiration()));
         row.put("correlation", text(message.getJMSCorrelationID()));
@@ -56,9 +56,9 @@ final class MessageRow {
     }
 
     /** Like {@link #headers}, with the properties also as a JSON object that programs can parse. */
-    static Map<String, String> jsonHeaders(Message message) throws JMSException {
-        Map<String, String> row = headers(message);
-        row.put(JsonRows.PROPERTY_MAP, JsonRows.typedObject(propertyValues(message)));
+    static Map<String, Object> jsonHeaders(Message message) throws JMSException {
+        Map<String, Object> row = headers(message);
+        row.put("property-map", propertyValues(message));
         return row;
     }
 
@@ -78,9 +78,9 @@ final class MessageRow {
         return String.join(", ", properties);
     }
 
-    private static String deliveries(Message message) throws JMSException {
+    private static Object deliveries(Message message) throws JMSException {
         return message.propertyExists("JMSXDeliveryCount")
-                ? String.valueOf(message.getIntProperty("JMSXDeliveryCount"))
+                ? message.getIntProperty("JMSXDeliveryCount")
                 : "";
     }
 

@@ -103,7 +103,7 @@ final class MirrorExport extends Action {
     }
 
     private void export(StrandedMessages stranded) {
-        List<Map<String, String>> rows = new ArrayList<>();
+        List<Map<String, Object>> rows = new ArrayList<>();
         try {
             FileStorage.restrictToOwner(Files.createDirectories(target));
             for (StrandedMessages.Target each : stranded.targets()) {
@@ -126,7 +126,7 @@ final class MirrorExport extends Action {
         }
     }
 
-    private Map<String, String> write(int number, StrandedMessages.Target from, List<StrandedMessages.Found> messages)
+    private Map<String, Object> write(int number, StrandedMessages.Target from, List<StrandedMessages.Found> messages)
             throws IOException, JMSException {
         DestinationName name = from.name();
         String destination = (name.kind().isQueue() ? "queue:" : "topic:")
@@ -146,6 +146,6 @@ final class MirrorExport extends Action {
             out.getFD().sync();
         }
         return new TreeMap<>(Map.of(
-                "destination", destination, "file", file.toString(), "messages", Integer.toString(messages.size())));
+                "destination", destination, "file", file.toString(), "messages", messages.size()));
     }
 }

@@ -1,5 +1,6 @@
 package io.corduroy.cli.mirror;
 
+import io.corduroy.cli.output.TypedCells;
 import io.corduroy.broker.storage.MirrorContacts;
 import io.corduroy.cli.command.Action;
 import io.corduroy.cli.command.CommandFailure;
@@ -50,17 +51,17 @@ final class MirrorStatus extends Action {
         MirrorControl.Report report = directory.isRunning()
                 ? directory.control().report().orElse(new MirrorControl.Report("starting", "", ""))
                 : new MirrorControl.Report("stopped", "", "");
-        Map<String, String> row = new LinkedHashMap<>();
+        Map<String, Object> row = new LinkedHashMap<>();
         row.put("state", report.state());
         row.put(
                 "cut",
                 cut.map(stored -> Instant.ofEpochMilli(stored.timeMs()).toString())
                         .orElse(""));
-        row.put("cut-age-ms", ageMs.map(String::valueOf).orElse(""));
+        row.put("cut-age-ms", ageMs.isPresent() ? ageMs.get() : "");
         row.put(
                 "partitions",
-                cut.map(stored -> String.valueOf(stored.cut().created())).orElse(""));
-        row.put("remaining-bytes", report.remainingBytes());
+                cut.isPresent() ? cut.get().cut().created() : "");
+        row.put("remaining-bytes", TypedCells.number(report.remainingBytes()));
         row.put("problem", report.problem());
         row.put(
                 "mirror",

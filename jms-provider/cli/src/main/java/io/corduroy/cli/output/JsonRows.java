@@ -13,58 +13,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Writes rows as single-line JSON objects. */
+/** Writes rows as single-line JSON objects. The Java type of a value decides its JSON type. */
 public final class JsonRows {
 
-    /** The column whose cell is a JSON object already. */
-    public static final String PROPERTY_MAP = "property-map";
+    
 
     // Up to 15 digits, which readers that parse numbers as doubles keep exactly.
     private static final Pattern NUMBER = Pattern.compile("-?(0|[1-9]\\d{0,14})(\\.\\d{1,6})?");
 
-    /**
-     * Cells that are text even if they look like a number: a queue may be called 42. The others have no fixed type, and scripts rely on
-     * that: a list with one partition is a number, and so is a limit unless it is {@code unlimited}.
-     */
-    private static final Set<String> TEXT_COLUMNS = Set.of(
-            "name",
-            "user",
-            "kind",
-            "topic",
-            "topics",
-            "mirror",
-            "logger",
-            "directory",
-            "detail",
-            "generated-password",
-            "queue",
-            "group",
-            "member",
-            "subscription",
-            "client-id",
-            "selector",
-            "stored-value",
-            "configured-value",
-            "dead-letter-queue",
-            "expiry-queue",
-            "id",
-            "timestamp",
-            "expires",
-            "correlation",
-            "type",
-            "properties",
-            "body",
-            "text",
-            "file",
-            "record",
-            "target",
-            "product",
-            "zone",
-            "zones",
-            "zone-risk",
-            "critical-zones",
-            "leader-zone",
-            "transaction");
+    
 
     private static final JsonFactory FACTORY =
             JsonFactory.builder().disable(JsonWriteFeature.WRITE_HEX_UPPER_CASE).build();
@@ -78,37 +35,34 @@ public final class JsonRows {
         return NUMBER.matcher(text).matches();
     }
 
-    public static String object(Map<String, String> row) {
+    /** Integers of more than 15 digits, NaN and infinities become strings. A map becomes a nested object. */
+    public static String object(Map<String, ?> row) {
         return write(json -> {
             json.setPrettyPrinter(new Spaced());
-            json.writeStartObject();
-            for (Map.Entry<String, String> cell : row.entrySet()) {
-                String text = cell.getValue();
-                boolean isBare = isNumber(text) || text.equals("true") || text.equals("false");
-                json.writeFieldName(cell.getKey());
-                if (cell.getKey().equals(PROPERTY_MAP) || (isBare && !TEXT_COLUMNS.contains(cell.getKey()))) {
-                    json.writeRawValue(text);
-                } else {
-                    json.writeString(text);
-                }
-            }
-            json.writeEndObject();
+            writeValue(json, row);
         });
     }
 
-    /** Keeps the JSON type of each value. Integers of more than 15 digits, NaN and infinities become strings. */
-    public static String typedObject(Map<String, @Nullable Object> values) {
-        return values.entrySet().stream()
-                .map(entry -> string(entry.getKey()) + ": " + typed(entry.getValue()))
-                .collect(Collectors.joining(", ", "{", "}"));
+    private static void writeValue(JsonGenerator json, @Nullable Object value) throws IOException {
+        if (value instanceof Map<?, ?> members) {
+            json.writeStartObject();
+            for (Map.Entry<?, ?> member : members.entrySet()) {
+                json.writeFieldName(String.valueOf(member.getKey()));
+                writeValue(json, member.getValue());
+            }
+            json.writeEndObject();
+        } else if (isLiteral(value)) {
+            json.writeRawValue(String.valueOf(value));
+        } else {
+            json.writeString(String.valueOf(value));
+        }
     }
 
-    private static String typed(@Nullable Object value) {
-        String text = String.valueOf(value);
-        boolean isBare = (value instanceof Float || value instanceof Double)
-                ? Double.isFinite(((Number) value).doubleValue())
-                : (value == null || value instanceof Boolean || (value instanceof Number && isNumber(text)));
-        return isBare ? text : string(text);
+    private static boolean isLiteral(@Nullable Object value) {
+        if (value instanceof Float || value instanceof Double) {
+            return Double.isFinite(((Number) value).doubleValue());
+        }
+        return value == null || value instanceof Boolean || (value instanceof Number && isNumber(value.toString()));
     }
 
     public static String string(String text) {

@@ -20,7 +20,7 @@ public final class OutputOption {
         return output == Output.json;
     }
 
-    public void print(List<String> columns, List<Map<String, String>> rows, CommandSpec spec) {
+    public void print(List<String> columns, List<? extends Map<String, ?>> rows, CommandSpec spec) {
         PrintWriter out = spec.commandLine().getOut();
         output.print(columns, rows, out);
         out.flush();

@@ -1,5 +1,6 @@
 package io.corduroy.cli.user;
 
+import io.corduroy.cli.output.TypedCells;
 import io.corduroy.cli.command.CommandFailure;
 import io.corduroy.cli.command.CommandGroup;
 import io.corduroy.cli.command.ConnectionOptions;
@@ -279,8 +280,7 @@ public final class UserCommand extends CommandGroup {
             store.server().read(connection -> {
                 output.print(
                         VerbSpec.of(AdminVerb.USER_LIST).columns(),
-                        connection.administer(AdminVerb.USER_LIST, Map.of()),
-                        spec);
+                        TypedCells.of(connection.administer(AdminVerb.USER_LIST, Map.of())), spec);
                 if (StaleWarning.print(connection, spec)) {
                     throw new CommandFailure(ExitCode.UNREACHABLE, "the list may be out of date");
                 }

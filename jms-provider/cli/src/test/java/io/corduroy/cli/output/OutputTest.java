@@ -25,12 +25,37 @@ class OutputTest {
                 AdminColumn.DIRECTORY,
                 AdminColumn.DETAIL,
                 AdminColumn.GENERATED)) {
-            assertThat(JsonRows.object(Map.of(column.key(), "42"))).isEqualTo("{\"" + column.key() + "\": \"42\"}");
+            assertThat(json(Map.of(column.key(), "42"))).isEqualTo("{\"" + column.key() + "\": \"42\"}");
         }
     }
 
     @Test
-    void aTableHasItsNumbersToTheRight() {
+void aRoleIsTextAndALimitIsANumber() {
+assertThat(json(Map.of("rule", "role", "value", "42"))).contains("\"value\": \"42\"");
+assertThat(json(Map.of("rule", "role", "value", "true"))).contains("\"value\": \"true\"");
+assertThat(json(Map.of("rule", "connections", "value", "42"))).contains("\"value\": 42");
+assertThat(json(Map.of("rule", "rate", "value", "42"))).contains("\"value\": 42");
+}
+
+@Test
+void aListOrALimitIsANumberOnlyIfItIsOneNumber() {
+assertThat(json(Map.of("partition", "3"))).isEqualTo("{\"partition\": 3}");
+assertThat(json(Map.of("partition", "3,1"))).isEqualTo("{\"partition\": \"3,1\"}");
+assertThat(json(Map.of("max-messages", "5"))).isEqualTo("{\"max-messages\": 5}");
+assertThat(json(Map.of("max-messages", "unlimited"))).isEqualTo("{\"max-messages\": \"unlimited\"}");
+assertThat(json(Map.of("send-rate", "0.0"))).isEqualTo("{\"send-rate\": 0.0}");
+assertThat(json(Map.of("dead-letter-queue", "5"))).isEqualTo("{\"dead-letter-queue\": \"5\"}");
+}
+
+@Test
+void theRowsOfACommandKeepTheirJavaTypes() {
+assertThat(JsonRows.object(Map.of("log", "42"))).isEqualTo("{\"log\": \"42\"}");
+assertThat(JsonRows.object(Map.of("map", Map.of("n", 1.5f)))).isEqualTo("{\"map\": {\"n\": 1.5}}");
+assertThat(JsonRows.object(Map.of("map", Map.of()))).isEqualTo("{\"map\": {}}");
+}
+
+@Test
+void aTableHasItsNumbersToTheRight() {
         List<Map<String, String>> rows = List.of(row("orders.eu", "12", "false"), row("a", "100000", "true"));
 
         assertThat(print(Output.table, rows)).isEqualToNormalizingNewlines("""
@@ -75,7 +100,11 @@ class OutputTest {
         assertThat(JsonRows.string("\ud83d\ude80\ud83d")).isEqualTo("\"\ud83d\ude80\\ud83d\"");
     }
 
-    private static Map<String, String> row(String... cells) {
+    private static String json(Map<String, String> row) {
+return JsonRows.object(TypedCells.of(List.of(row)).get(0));
+}
+
+private static Map<String, String> row(String... cells) {
         Map<String, String> row = new LinkedHashMap<>();
         for (int i = 0; i < cells.length; i++) {
             row.put(COLUMNS.get(i), cells[i]);
@@ -85,7 +114,7 @@ class OutputTest {
 
     private static String print(Output output, List<Map<String, String>> rows) {
         StringWriter out = new StringWriter();
-        output.print(COLUMNS, rows, new PrintWriter(out));
+        output.print(COLUMNS, TypedCells.of(rows), new PrintWriter(out));
         return out.toString();
     }
 }
