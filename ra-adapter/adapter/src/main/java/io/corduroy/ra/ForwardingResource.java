@@ -1,6 +1,6 @@
 package io.corduroy.ra;
 
-import io.corduroy.client.BrokerResource;
+import io.corduroy.client.spi.BrokerResource;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import javax.transaction.xa.Xid;

@@ -1,6 +1,6 @@
 package io.corduroy.ra.outbound;
 
-import io.corduroy.client.ContainerSession;
+import io.corduroy.client.spi.ContainerSession;
 import jakarta.jms.JMSException;
 import jakarta.resource.ResourceException;
 import jakarta.resource.spi.LocalTransaction;

@@ -1,8 +1,8 @@
 package io.corduroy.ra.outbound;
 
-import io.corduroy.client.ContainerSession;
 import io.corduroy.client.CorduroyXAConnectionFactory;
 import io.corduroy.client.error.JmsExceptions;
+import io.corduroy.client.spi.ContainerSession;
 import io.corduroy.ra.BrokerAccess;
 import io.corduroy.ra.JtsResource;
 import jakarta.jms.JMSContext;

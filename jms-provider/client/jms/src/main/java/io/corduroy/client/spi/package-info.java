@@ -1,4 +1,4 @@
-/** Internal: the interface between the connection factories and the implementation. */
+/** Internal: the interfaces through which the connection factories and the resource adapter use the implementation. */
 @NullMarked
 package io.corduroy.client.spi;
 

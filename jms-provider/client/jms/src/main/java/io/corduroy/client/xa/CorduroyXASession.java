@@ -1,6 +1,5 @@
 package io.corduroy.client.xa;
 
-import io.corduroy.client.ContainerSession;
 import io.corduroy.client.config.ClientOptions;
 import io.corduroy.client.engine.ClientEngine;
 import io.corduroy.client.engine.Completion;
@@ -10,6 +9,7 @@ import io.corduroy.client.message.ObjectAllowList;
 import io.corduroy.client.session.CorduroyConsumer;
 import io.corduroy.client.session.CorduroySession;
 import io.corduroy.client.session.SessionTransactions;
+import io.corduroy.client.spi.ContainerSession;
 import io.corduroy.client.spi.MessagingDomain;
 import io.corduroy.protocol.BranchId;
 import io.corduroy.protocol.LaneRange;

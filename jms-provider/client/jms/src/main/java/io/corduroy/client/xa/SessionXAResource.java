@@ -1,10 +1,10 @@
 package io.corduroy.client.xa;
 
-import io.corduroy.client.BrokerResource;
 import io.corduroy.client.engine.xa.BranchCompletion;
 import io.corduroy.client.engine.xa.BranchRequests;
 import io.corduroy.client.error.JmsExceptions;
 import io.corduroy.client.session.SessionTransactions.Exit;
+import io.corduroy.client.spi.BrokerResource;
 import io.corduroy.protocol.BranchId;
 import io.corduroy.transport.loop.Log;
 import jakarta.jms.JMSException;

@@ -1,4 +1,4 @@
-package io.corduroy.client;
+package io.corduroy.client.spi;
 
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;

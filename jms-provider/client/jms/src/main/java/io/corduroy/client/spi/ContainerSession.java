@@ -1,4 +1,4 @@
-package io.corduroy.client;
+package io.corduroy.client.spi;
 
 import jakarta.jms.JMSException;
 import jakarta.jms.XASession;
