@@ -110,7 +110,7 @@
         <test.jvm.args>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.jvm.args>
         <!-- For modules with seeded runs, which are long enough for both only in the profiles that enlarge them. -->
         <seeded.jvm.args>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</seeded.jvm.args>
-        <!-- mvn -Dquick: no dependency checks, and no source and Javadoc jars. -->
+        <!-- mvn -Dquick: no dependency checks, no source jars and no Javadoc. -->
         <quick>false</quick>
         <enforcer.skip>${quick}</enforcer.skip>
         <!-- Multiplies the repetitions of tests that have no size option of their own. -->

@@ -47,6 +47,22 @@
             <version>${project.version}</version>
             <type>pom</type>
         </dependency>
+        <!-- The sources of the Javadoc refer to these. -->
+        <dependency>
+            <groupId>jakarta.resource</groupId>
+            <artifactId>jakarta.resource-api</artifactId>
+            <scope>provided</scope>
+        </dependency>
+        <dependency>
+            <groupId>jakarta.transaction</groupId>
+            <artifactId>jakarta.transaction-api</artifactId>
+            <scope>provided</scope>
+        </dependency>
+        <dependency>
+            <groupId>org.junit.jupiter</groupId>
+            <artifactId>junit-jupiter-api</artifactId>
+            <scope>provided</scope>
+        </dependency>
     </dependencies>
 
     <build>
@@ -130,6 +146,42 @@
                                                replace="\1 (`\2` in the sources)">
                                     <fileset dir="${project.build.directory}/manual" includes="**/*.md"/>
                                 </replaceregexp>
+                            </target>
+                        </configuration>
+                    </execution>
+                    <execution>
+                        <!-- One run for the supported types of all modules. The sources have no such page, so only the archive's manual links to it. -->
+                        <id>api</id>
+                        <phase>prepare-package</phase>
+                        <goals>
+                            <goal>run</goal>
+                        </goals>
+                        <configuration>
+                            <skip>${quick}</skip>
+                            <target>
+                                <javadoc destdir="${project.build.directory}/manual/docs/api" classpathref="maven.compile.classpath"
+                                         windowtitle="Corduroy ${project.version}" encoding="UTF-8" locale="en"
+                                         noindex="true" nohelp="true" failonerror="true">
+                                    <arg line="-quiet -notimestamp -Xdoclint:none -J-XX:TieredStopAtLevel=1"/>
+                                    <fileset dir="${project.basedir}/..">
+                                        <include name="client/jms/src/main/java/io/corduroy/client/*.java"/>
+                                        <include name="client/jms/src/main/java/io/corduroy/client/jndi/*.java"/>
+                                        <include name="protocol/src/main/java/io/corduroy/protocol/AdminVerb.java"/>
+                                        <include name="protocol/src/main/java/io/corduroy/protocol/DestinationName.java"/>
+                                        <include name="server/src/main/java/io/corduroy/server/*Broker.java"/>
+                                        <include name="server/src/main/java/io/corduroy/server/login/LdapLoginModule.java"/>
+                                        <include name="junit/src/main/java/io/corduroy/junit/*.java"/>
+                                    </fileset>
+                                    <fileset dir="${project.basedir}/../../ra-adapter/adapter/src/main/java/io/corduroy/ra">
+                                        <include name="Administered*.java"/>
+                                        <include name="BrokerProperties.java"/>
+                                        <include name="CorduroyResourceAdapter.java"/>
+                                        <include name="inbound/CorduroyActivationSpec.java"/>
+                                        <include name="outbound/*ConnectionFactory.java"/>
+                                    </fileset>
+                                </javadoc>
+                                <replace file="${project.build.directory}/manual/docs/clients.md" encoding="UTF-8" failOnNoReplacements="true"
+                                         token="`docs/api/index.html`" value="[`docs/api/index.html`](api/index.html)"/>
                             </target>
                         </configuration>
                     </execution>
