@@ -1,17 +1,35 @@
 module io.corduroy.protocol {
-    requires transitive io.corduroy.transport;
+    requires io.corduroy.transport;
     requires static org.jspecify;
 
     exports io.corduroy.protocol;
-    exports io.corduroy.protocol.codec;
-    exports io.corduroy.protocol.consumer;
-    exports io.corduroy.protocol.field;
-    exports io.corduroy.protocol.frame;
-    exports io.corduroy.protocol.group;
-    exports io.corduroy.protocol.message;
-    exports io.corduroy.protocol.mirror;
-    exports io.corduroy.protocol.operation;
-    exports io.corduroy.protocol.routing;
-    exports io.corduroy.protocol.stream;
-    exports io.corduroy.protocol.transaction;
+    exports io.corduroy.protocol.codec to
+            io.corduroy.client, io.corduroy.client.engine, io.corduroy.client.javax, io.corduroy.gateway,
+            io.corduroy.server;
+    exports io.corduroy.protocol.consumer to
+            io.corduroy.broker, io.corduroy.client, io.corduroy.client.engine, io.corduroy.client.javax,
+            io.corduroy.gateway, io.corduroy.http;
+    exports io.corduroy.protocol.field to
+            io.corduroy.broker, io.corduroy.server;
+    exports io.corduroy.protocol.frame to
+            io.corduroy.broker, io.corduroy.client, io.corduroy.client.engine, io.corduroy.client.javax,
+            io.corduroy.gateway, io.corduroy.http, io.corduroy.kafka, io.corduroy.server;
+    exports io.corduroy.protocol.group to
+            io.corduroy.broker, io.corduroy.kafka, io.corduroy.server;
+    exports io.corduroy.protocol.message to
+            io.corduroy.amqp, io.corduroy.artemis, io.corduroy.broker, io.corduroy.client, io.corduroy.client.engine,
+            io.corduroy.client.javax, io.corduroy.gateway, io.corduroy.http, io.corduroy.kafka, io.corduroy.openwire,
+            io.corduroy.server, io.corduroy.stomp;
+    exports io.corduroy.protocol.mirror to
+            io.corduroy.broker, io.corduroy.server;
+    exports io.corduroy.protocol.operation to
+            io.corduroy.broker, io.corduroy.server;
+    exports io.corduroy.protocol.routing to
+            io.corduroy.artemis, io.corduroy.broker, io.corduroy.client.engine, io.corduroy.gateway, io.corduroy.http,
+            io.corduroy.server;
+    exports io.corduroy.protocol.stream to
+            io.corduroy.broker, io.corduroy.client, io.corduroy.client.engine, io.corduroy.client.javax,
+            io.corduroy.gateway, io.corduroy.http, io.corduroy.kafka;
+    exports io.corduroy.protocol.transaction to
+            io.corduroy.broker, io.corduroy.kafka, io.corduroy.server;
 }

@@ -11,9 +11,7 @@ module io.corduroy.client.javax {
     requires static org.jspecify;
 
     exports io.corduroy.client;
-    exports io.corduroy.client.compression;
     exports io.corduroy.client.jndi;
-    exports io.corduroy.client.message;
 
     uses io.corduroy.protocol.EmbeddedNodes;
 }

@@ -28,6 +28,9 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 final class PublicApiTest {
 
+    private static final Set<String> KEPT_OF_VERBS =
+            Set.of("key", "description", "isReadOnly", "isList", "values", "valueOf");
+
     private final Release release = Release.newest();
 
     @Test
@@ -55,6 +58,10 @@ final class PublicApiTest {
         classes.forEach(each -> each.getMethods()
                 .removeIf(method ->
                         method.getParameters().stream().anyMatch(taken -> PromisedTypes.isInternal(taken.getType()))));
+        // The manual shows only the constants of AdminVerb.
+        classes.stream()
+                .filter(each -> each.getFullyQualifiedName().equals("io.corduroy.protocol.AdminVerb"))
+                .forEach(each -> each.getMethods().removeIf(method -> !KEPT_OF_VERBS.contains(method.getName())));
         List<JApiClass> reachable = reachableOf(classes);
         assertThat(reachable).extracting(JApiClass::getFullyQualifiedName).containsAll(PromisedTypes.named());
         List<JApiClass> broken = reachable.stream()
