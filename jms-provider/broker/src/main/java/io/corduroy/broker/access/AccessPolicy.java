@@ -1,8 +1,8 @@
 package io.corduroy.broker.access;
 
+import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.frame.Row;
-import io.corduroy.protocol.AdminColumn;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -89,13 +89,18 @@ public record AccessPolicy(long version, boolean enforced, List<Entry> entries, 
     /** The result of {@code acl list}. */
     public List<Map<String, String>> rows() {
         return entries.stream()
-                .<Map<String, String>>map(entry -> new Row(AdminVerb.ACL_LIST).set(AdminColumn.PRINCIPAL, entry.principal()).set(AdminColumn.RULE, entry.rule()).set(AdminColumn.RULE_VALUE, entry.value()))
+                .<Map<String, String>>map(entry -> new Row(AdminVerb.ACL_LIST)
+                        .set(AdminColumn.PRINCIPAL, entry.principal())
+                        .set(AdminColumn.RULE, entry.rule())
+                        .set(AdminColumn.RULE_VALUE, entry.value()))
                 .toList();
     }
 
     /** The result of {@code acl status} and of every change. */
     public List<Map<String, String>> status() {
-        return List.of(new Row(AdminVerb.ACL_STATUS).set(AdminColumn.ENFORCEMENT, enforcement()).set(AdminColumn.RULES, entries.size()));
+        return List.of(new Row(AdminVerb.ACL_STATUS)
+                .set(AdminColumn.ENFORCEMENT, enforcement())
+                .set(AdminColumn.RULES, entries.size()));
     }
 
     /** The form in which a partition gives its policy to a node. */

@@ -36,7 +36,7 @@ record AdminCall(
     }
 
     ReplayResponse response() {
-        return new ReplayResponse( this::respond, this::fail);
+        return new ReplayResponse(this::respond, this::fail);
     }
 
     boolean isVisible(Map<String, String> row) {

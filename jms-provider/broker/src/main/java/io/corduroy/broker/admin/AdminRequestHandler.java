@@ -1,6 +1,5 @@
 package io.corduroy.broker.admin;
 
-import io.corduroy.protocol.frame.Row;
 import io.corduroy.broker.access.LoginTable;
 import io.corduroy.broker.access.Permissions;
 import io.corduroy.broker.attachment.AttachedClient;
@@ -25,6 +24,7 @@ import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.InvalidArgumentException;
 import io.corduroy.protocol.frame.ClientFrame;
+import io.corduroy.protocol.frame.Row;
 import io.corduroy.protocol.frame.RowPages;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -284,7 +284,10 @@ public final class AdminRequestHandler {
             public void done(String location, List<Long> endPositions) {
                 List<Map<String, String>> rows = new ArrayList<>();
                 for (long end : endPositions) {
-                    rows.add(new Row(call.verb()).set(AdminColumn.PARTITION, rows.size() + 1L).set(AdminColumn.END_POSITION, end).set(AdminColumn.DIRECTORY, location));
+                    rows.add(new Row(call.verb())
+                            .set(AdminColumn.PARTITION, rows.size() + 1L)
+                            .set(AdminColumn.END_POSITION, end)
+                            .set(AdminColumn.DIRECTORY, location));
                 }
                 call.respond(rows);
             }

@@ -2,7 +2,6 @@ package io.corduroy.broker.admin;
 
 import io.corduroy.broker.delivery.Dispatcher;
 import io.corduroy.broker.delivery.QueueDiagnosis;
-import io.corduroy.broker.delivery.SubscriptionDelivery;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.client.ClientState;
 import io.corduroy.broker.state.destination.Destination;
@@ -46,8 +45,6 @@ public final class AdminTables {
         batches++;
         fsyncs += fsynced ? 1 : 0;
     }
-
-    
 
     /** With the totals of all its subscriptions. */
     Map<String, String> destination(
@@ -101,11 +98,12 @@ public final class AdminTables {
         return row;
     }
 
-    private void putUse(
-            AdminVerb verb, Row row, long usedMs, boolean hasConsumers, long wallClockMs) {
+    private void putUse(AdminVerb verb, Row row, long usedMs, boolean hasConsumers, long wallClockMs) {
         row.set(AdminColumn.IDLE_MS, hasConsumers ? 0 : state.uses().idleMs(usedMs));
         if (!verb.isList() && (hasConsumers || state.uses().isKnown(usedMs))) {
-            row.set(AdminColumn.LAST_USED, ReplayPoint.textOf(
+            row.set(
+                    AdminColumn.LAST_USED,
+                    ReplayPoint.textOf(
                             hasConsumers
                                     ? wallClockMs
                                     : wallClockMs - state.uses().idleMs(usedMs)));
@@ -127,10 +125,11 @@ public final class AdminTables {
     }
 
     Map<String, String> moved(AdminVerb verb, long count, long skipped, String detail) {
-        return new Row(verb).set(AdminColumn.AFFECTED, count).set(AdminColumn.SKIPPED, skipped).set(AdminColumn.DETAIL, detail);
+        return new Row(verb)
+                .set(AdminColumn.AFFECTED, count)
+                .set(AdminColumn.SKIPPED, skipped)
+                .set(AdminColumn.DETAIL, detail);
     }
-
-    
 
     /** The shell supplies the busy times and the node's number. */
     Map<String, String> partition(AdminVerb verb, Map<AdminColumn, String> busyTimes) {
@@ -149,10 +148,12 @@ public final class AdminTables {
             }
         });
         Row row = new Row(verb);
-busyTimes.forEach(row::set);
+        busyTimes.forEach(row::set);
         row.set(AdminColumn.PARTITION, partition);
         row.set(AdminColumn.EPOCH, state.epoch());
-        row.set(AdminColumn.START_POSITION, segments.isEmpty() ? 0 : segments.get(0).basePosition());
+        row.set(
+                AdminColumn.START_POSITION,
+                segments.isEmpty() ? 0 : segments.get(0).basePosition());
         row.set(AdminColumn.COMMIT_POSITION, log.appliedPosition());
         row.set(AdminColumn.END_POSITION, log.endPosition());
         row.set(AdminColumn.SEGMENTS, segments.size());
@@ -190,10 +191,6 @@ busyTimes.forEach(row::set);
         row.put(AdminColumn.USER.key(), subscription.user());
         return row;
     }
-
-    
-
-    
 
     private static String age(long oldestMs, long wallClockMs) {
         return oldestMs == OldestMessageSearch.NONE ? "" : Long.toString(Math.max(0, wallClockMs - oldestMs));

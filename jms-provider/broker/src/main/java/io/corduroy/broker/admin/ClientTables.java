@@ -1,6 +1,5 @@
 package io.corduroy.broker.admin;
 
-import io.corduroy.protocol.frame.Row;
 import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.connection.AttachedClients;
 import io.corduroy.broker.delivery.Consumer;
@@ -10,6 +9,7 @@ import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
+import io.corduroy.protocol.frame.Row;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -58,15 +58,19 @@ record ClientTables(int partition, AttachedClients clients, LongSupplier clockMs
         if (client.hasTraffic()) {
             TrafficTables.setTraffic(row, client.traffic(), clockMs.getAsLong());
         }
-        row.set(AdminColumn.IN_FLIGHT, consumers.stream().mapToLong(Consumer::heldCount).sum());
-        // The consumers' IDs instead of their count, because a consumer of a partitioned queue is open on several partitions.
-Map<String, String> withConsumers = new LinkedHashMap<>(row);
-withConsumers.put(AdminColumn.CONSUMER.key(),
+        row.set(
+                AdminColumn.IN_FLIGHT,
+                consumers.stream().mapToLong(Consumer::heldCount).sum());
+        // The consumers' IDs instead of their count, because a consumer of a partitioned queue is open on several
+        // partitions.
+        Map<String, String> withConsumers = new LinkedHashMap<>(row);
+        withConsumers.put(
+                AdminColumn.CONSUMER.key(),
                 consumers.stream()
                         .filter(each -> !each.isClosed() && isOnFirstQueuePartition(each))
                         .map(each -> String.valueOf(each.id()))
                         .collect(Collectors.joining(",")));
-return withConsumers;
+        return withConsumers;
     }
 
     /** On the other partitions of an explicit layout, the same consumer has other numbers. */
@@ -154,7 +158,7 @@ return withConsumers;
     }
 
     private Row rowOf(AdminVerb verb, AttachedClient client) {
-Row row = new Row(verb);
+        Row row = new Row(verb);
         row.set(AdminColumn.CONNECTION, client.instance.toString());
         row.set(AdminColumn.CLIENT_ID, client.info.clientId());
         row.set(AdminColumn.USER, client.info.user());

@@ -1,13 +1,12 @@
 package io.corduroy.broker.admin;
 
-import io.corduroy.protocol.frame.Row;
 import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.broker.state.destination.Subscription;
 import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
-import java.util.LinkedHashMap;
+import io.corduroy.protocol.frame.Row;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;

@@ -204,8 +204,9 @@ final class LayoutChanges {
         OptionalInt id = placement.isHome(topic.name())
                 ? OptionalInt.of(topic.id())
                 : QueueLayout.homeIdIn(QueueLayout.idIn(topic.settings().layout()));
-        Row row = new Row(AdminVerb.TOPIC_LAYOUT).set(AdminColumn.NAME, topic.name().name());
-id.ifPresent(number -> row.set(AdminColumn.TOPIC_ID, number));
+        Row row = new Row(AdminVerb.TOPIC_LAYOUT)
+                .set(AdminColumn.NAME, topic.name().name());
+        id.ifPresent(number -> row.set(AdminColumn.TOPIC_ID, number));
         row.set(DestinationSetting.STREAM.key(), String.valueOf(topic.settings().stream()));
         row.set(PARTITIONS, String.valueOf(topic.settings().partitions()));
         row.set(LAYOUT, placement.layoutOf(topic.name(), topic.settings()).text());

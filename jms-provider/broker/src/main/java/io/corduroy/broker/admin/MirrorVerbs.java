@@ -1,13 +1,12 @@
 package io.corduroy.broker.admin;
 
-import io.corduroy.protocol.AdminVerb;
-import io.corduroy.protocol.frame.Row;
 import io.corduroy.broker.attachment.RequestRefused;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.storage.MirrorContacts;
 import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminColumn;
-import java.util.LinkedHashMap;
+import io.corduroy.protocol.AdminVerb;
+import io.corduroy.protocol.frame.Row;
 import java.util.List;
 import java.util.Map;
 
@@ -23,7 +22,11 @@ record MirrorVerbs(int partition, Journal journal, MirrorContacts contacts) {
     }
 
     private static Map<String, String> row(MirrorContacts.Status mirror) {
-        return new Row(AdminVerb.MIRROR_LIST).set(AdminColumn.MIRROR, mirror.id()).set(AdminColumn.CUT_AGE_MS, mirror.lagMs()).set(AdminColumn.LAST_CONTACT_MS, mirror.silentMs()).set(AdminColumn.COPYING, mirror.copying());
+        return new Row(AdminVerb.MIRROR_LIST)
+                .set(AdminColumn.MIRROR, mirror.id())
+                .set(AdminColumn.CUT_AGE_MS, mirror.lagMs())
+                .set(AdminColumn.LAST_CONTACT_MS, mirror.silentMs())
+                .set(AdminColumn.COPYING, mirror.copying());
     }
 
     void forget(AdminCall call) throws RequestRefused {

@@ -1,6 +1,5 @@
 package io.corduroy.broker.admin;
 
-import io.corduroy.protocol.frame.Row;
 import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.record.CompactionMark;
 import io.corduroy.broker.state.destination.Destination;
@@ -12,9 +11,9 @@ import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.InvalidArgumentException;
 import io.corduroy.protocol.ReplayPoint;
+import io.corduroy.protocol.frame.Row;
 import io.corduroy.protocol.stream.StreamStart;
 import io.corduroy.protocol.stream.Streams;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -80,7 +79,7 @@ record StreamTables(StreamReads reads) {
     }
 
     private static Row offsets(AdminVerb verb, Destination stream) {
-Row row = new Row(verb);
+        Row row = new Row(verb);
         row.set(AdminColumn.NAME, stream.name().name());
         row.set(AdminColumn.STREAM_PARTITION, stream.name().queuePartition());
 

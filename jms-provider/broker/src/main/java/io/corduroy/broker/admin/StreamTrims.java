@@ -1,6 +1,5 @@
 package io.corduroy.broker.admin;
 
-import io.corduroy.protocol.frame.Row;
 import io.corduroy.broker.attachment.RequestRefused;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.lane.Lane;
@@ -13,11 +12,11 @@ import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.Compaction;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.InvalidArgumentException;
+import io.corduroy.protocol.frame.Row;
 import io.corduroy.protocol.stream.StreamStart;
 import io.corduroy.protocol.stream.Streams;
 import java.util.ArrayDeque;
 import java.util.List;
-import java.util.Map;
 
 /** Advances the start of stream partitions on request. The requests take turns, and one record at most is unapplied. */
 final class StreamTrims {
@@ -128,6 +127,11 @@ final class StreamTrims {
 
     private static void respond(Trim trim) {
         Destination stream = trim.stream;
-        trim.call.respond(List.of(new Row(trim.call.verb()).set(AdminColumn.NAME, stream.name().name()).set(AdminColumn.STREAM_PARTITION, stream.name().queuePartition()).set(AdminColumn.START_OFFSET, Math.max(stream.startOffset(), trim.offset)).set(AdminColumn.END_OFFSET, stream.endOffset()).set(AdminColumn.DETAIL, trim.detail)));
+        trim.call.respond(List.of(new Row(trim.call.verb())
+                .set(AdminColumn.NAME, stream.name().name())
+                .set(AdminColumn.STREAM_PARTITION, stream.name().queuePartition())
+                .set(AdminColumn.START_OFFSET, Math.max(stream.startOffset(), trim.offset))
+                .set(AdminColumn.END_OFFSET, stream.endOffset())
+                .set(AdminColumn.DETAIL, trim.detail)));
     }
 }

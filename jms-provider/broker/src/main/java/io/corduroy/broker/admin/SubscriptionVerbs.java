@@ -1,6 +1,5 @@
 package io.corduroy.broker.admin;
 
-import io.corduroy.protocol.frame.Row;
 import io.corduroy.broker.attachment.RequestRefused;
 import io.corduroy.broker.delivery.DeliveryPort;
 import io.corduroy.broker.delivery.Dispatcher;
@@ -17,6 +16,7 @@ import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.SubscriptionSpec;
+import io.corduroy.protocol.frame.Row;
 import io.corduroy.protocol.routing.Binding;
 import java.util.ArrayList;
 import java.util.List;
@@ -125,7 +125,11 @@ final class SubscriptionVerbs {
             public Optional<Map<String, String>> row(Subscription item) {
                 return item.binding()
                         .filter(any -> !item.isDeleted())
-                        .map(binding -> new Row(request.verb()).set(AdminColumn.TOPIC, binding.topic()).set(AdminColumn.QUEUE, binding.queue()).set(AdminColumn.SELECTOR, item.selectorText()).set(AdminColumn.MESSAGES, item.depth()));
+                        .map(binding -> new Row(request.verb())
+                                .set(AdminColumn.TOPIC, binding.topic())
+                                .set(AdminColumn.QUEUE, binding.queue())
+                                .set(AdminColumn.SELECTOR, item.selectorText())
+                                .set(AdminColumn.MESSAGES, item.depth()));
             }
         };
     }

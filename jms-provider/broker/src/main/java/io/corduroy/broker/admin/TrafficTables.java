@@ -1,6 +1,5 @@
 package io.corduroy.broker.admin;
 
-import io.corduroy.protocol.frame.Row;
 import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.attachment.ClientTraffic;
 import io.corduroy.broker.attachment.RateMeter;
@@ -12,7 +11,7 @@ import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
-import java.util.LinkedHashMap;
+import io.corduroy.protocol.frame.Row;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -81,13 +80,17 @@ record TrafficTables(PartitionState state, Journal journal, AttachedClients clie
         if (client != null) {
             row.set(AdminColumn.CONNECTION, client.instance.toString());
             String id = client.info.clientId();
-            row.set(AdminColumn.CLIENT_ID, id.length() > MAX_CLIENT_ID_LENGTH
+            row.set(
+                    AdminColumn.CLIENT_ID,
+                    id.length() > MAX_CLIENT_ID_LENGTH
                             ? id.substring(0, id.offsetByCodePoints(0, MAX_CLIENT_ID_LENGTH / 2)) + "..."
                             : id);
         }
         row.set(AdminColumn.SENT, producer.sent().total());
         row.set(AdminColumn.SEND_RATE, rate(producer.sent(), journal.nowMs()));
-        row.set(AdminColumn.IDLE_MS, Math.max(0, journal.nowMs() - producer.sent().lastMs()));
+        row.set(
+                AdminColumn.IDLE_MS,
+                Math.max(0, journal.nowMs() - producer.sent().lastMs()));
         return row;
     }
 
@@ -112,8 +115,8 @@ record TrafficTables(PartitionState state, Journal journal, AttachedClients clie
             @Override
             public Optional<Map<String, String>> row(Sender item) {
                 Row row = new Row(AdminVerb.CONNECTION_RATES).set(AdminColumn.USER, item.user());
-setTraffic(row, item.traffic(), journal.nowMs());
-return Optional.of(row);
+                setTraffic(row, item.traffic(), journal.nowMs());
+                return Optional.of(row);
             }
         };
     }

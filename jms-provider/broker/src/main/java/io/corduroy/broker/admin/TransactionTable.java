@@ -1,6 +1,5 @@
 package io.corduroy.broker.admin;
 
-import io.corduroy.protocol.frame.Row;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.transaction.CommitDecision;
 import io.corduroy.broker.state.transaction.PreparedTransaction;
@@ -12,9 +11,9 @@ import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.BranchId;
 import io.corduroy.protocol.BranchState;
 import io.corduroy.protocol.KafkaTransactionName;
+import io.corduroy.protocol.frame.Row;
 import io.corduroy.protocol.transaction.TopicPartitions;
 import io.corduroy.protocol.transaction.TransactionView;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -143,8 +142,8 @@ public final class TransactionTable {
     }
 
     private Map<String, String> row(CommitDecision decision) {
-return row(decision.name(), "committed", Integer.toString(partition));
-}
+        return row(decision.name(), "committed", Integer.toString(partition));
+    }
 
     private Row row(TransactionName name, String word, String coordinator) {
         Row row = new Row(AdminVerb.TRANSACTION_LIST);

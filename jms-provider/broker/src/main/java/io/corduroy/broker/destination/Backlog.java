@@ -38,8 +38,6 @@ public record Backlog(DestinationName name, DestinationSettings settings, Messag
         }
     }
 
-    
-
     public Backlog plus(MessageLoad more) {
         return new Backlog(name, settings, load.plus(more));
     }

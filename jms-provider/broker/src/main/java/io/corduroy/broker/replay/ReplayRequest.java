@@ -1,6 +1,5 @@
 package io.corduroy.broker.replay;
 
-import io.corduroy.protocol.frame.Row;
 import io.corduroy.broker.delivery.ConsumerList;
 import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.lane.LaneProgress;
@@ -21,6 +20,7 @@ import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.PartitionSet;
 import io.corduroy.protocol.QueueLayout;
 import io.corduroy.protocol.ReplayPoint;
+import io.corduroy.protocol.frame.Row;
 import io.corduroy.protocol.routing.VirtualQueue;
 import io.corduroy.selector.Selector;
 import io.corduroy.selector.SelectorException;
@@ -300,8 +300,12 @@ final class ReplayRequest {
             obstacle().ifPresent(notes::add);
         }
         long skippedCount = skipped.values().stream().mapToLong(Long::longValue).sum();
-Row row = new Row(request.verb()).set(AdminColumn.AFFECTED, count).set(AdminColumn.SKIPPED, skippedCount).set(AdminColumn.TIME, start.timeMs == 0 ? "" : ReplayPoint.textOf(start.timeMs)).set(AdminColumn.DETAIL, String.join("; ", notes));
-response.rows().accept(List.of(row));
+        Row row = new Row(request.verb())
+                .set(AdminColumn.AFFECTED, count)
+                .set(AdminColumn.SKIPPED, skippedCount)
+                .set(AdminColumn.TIME, start.timeMs == 0 ? "" : ReplayPoint.textOf(start.timeMs))
+                .set(AdminColumn.DETAIL, String.join("; ", notes));
+        response.rows().accept(List.of(row));
     }
 
     private void fail(ErrorCode code, String text) {

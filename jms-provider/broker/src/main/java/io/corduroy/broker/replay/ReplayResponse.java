@@ -1,10 +1,6 @@
 package io.corduroy.broker.replay;
 
-import io.corduroy.protocol.AdminColumn;
-import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.ErrorCode;
-import io.corduroy.protocol.VerbSpec;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;

@@ -47,9 +47,7 @@ public final class ReplayService {
         }
         requests++;
         start.accept(new ReplayResponse(
-                
-                response.rows().andThen(rows -> requests--),
-                response.failure().andThen((code, text) -> requests--)));
+                response.rows().andThen(rows -> requests--), response.failure().andThen((code, text) -> requests--)));
     }
 
     /**

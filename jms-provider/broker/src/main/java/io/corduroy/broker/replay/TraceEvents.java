@@ -1,16 +1,15 @@
 package io.corduroy.broker.replay;
 
-import io.corduroy.protocol.AdminVerb;
-import io.corduroy.protocol.frame.Row;
 import io.corduroy.broker.record.RelocatedRecord;
 import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.broker.state.destination.Subscription;
 import io.corduroy.log.RecordBatch;
 import io.corduroy.protocol.AdminColumn;
+import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.ReplayPoint;
+import io.corduroy.protocol.frame.Row;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -44,7 +43,9 @@ final class TraceEvents {
         }
 
         Event on(@Nullable Destination destination) {
-            row.set(AdminColumn.NAME, destination == null ? "(deleted)" : destination.name().name());
+            row.set(
+                    AdminColumn.NAME,
+                    destination == null ? "(deleted)" : destination.name().name());
             return this;
         }
 

@@ -1,15 +1,14 @@
 package io.corduroy.cli.admin;
 
-import io.corduroy.cli.output.TypedCells;
 import io.corduroy.cli.cluster.ClusterCheck;
 import io.corduroy.cli.cluster.GrowthNotice;
-import io.corduroy.cli.cluster.LoadSample;
 import io.corduroy.cli.cluster.MovesWatch;
 import io.corduroy.cli.command.CommandFailure;
 import io.corduroy.cli.command.ConnectionOptions;
 import io.corduroy.cli.command.ExitCode;
 import io.corduroy.cli.output.OutputOption;
 import io.corduroy.cli.output.StaleWarning;
+import io.corduroy.cli.output.TypedCells;
 import io.corduroy.client.AdminConnection;
 import io.corduroy.client.engine.routing.ForeignSelector;
 import io.corduroy.protocol.AdminArgument;
@@ -143,8 +142,7 @@ public final class VerbCommand implements Callable<Integer> {
         }
         request.text(AdminArgument.MESSAGES).ifPresent(addresses -> {
             long named = Math.min(MessageAddress.parseAll(addresses).size(), request.limit());
-            long left = named
-                    - AdminColumn.AFFECTED.sumOf(rows);
+            long left = named - AdminColumn.AFFECTED.sumOf(rows);
             if (left > 0) {
                 throw new CommandFailure(
                         ExitCode.NOT_FOUND,

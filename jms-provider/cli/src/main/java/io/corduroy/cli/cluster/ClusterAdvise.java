@@ -1,12 +1,12 @@
 package io.corduroy.cli.cluster;
 
-import io.corduroy.cli.output.TypedCells;
 import io.corduroy.cli.cluster.ScalingAdvisor.Advice;
 import io.corduroy.cli.command.Action;
 import io.corduroy.cli.command.CommandFailure;
 import io.corduroy.cli.command.DurationArgument;
 import io.corduroy.cli.command.ExitCode;
 import io.corduroy.cli.output.OutputOption;
+import io.corduroy.cli.output.TypedCells;
 import io.corduroy.client.AdminConnection;
 import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminVerb;
@@ -142,7 +142,9 @@ final class ClusterAdvise extends Action.OnServer {
         row.put("loop-percent", percent(log.busy().loop()));
         row.put("disk-percent", percent(log.busy().disk()));
         row.put("limit", advice.limit().name().toLowerCase(Locale.ROOT).replace('_', '-'));
-        row.put("busiest", log.busiest().stream()
+        row.put(
+                "busiest",
+                log.busiest().stream()
                         .limit(LISTED_DESTINATIONS)
                         .map(each -> each.kind() + ":" + each.name())
                         .collect(Collectors.joining(" ")));
@@ -154,11 +156,11 @@ final class ClusterAdvise extends Action.OnServer {
     }
 
     private static Object rate(double perSecond) {
-return TypedCells.number(AdminColumn.formatRate(perSecond));
-}
+        return TypedCells.number(AdminColumn.formatRate(perSecond));
+    }
 
-/** A flush counts when it ends, so a share can exceed 1. */
+    /** A flush counts when it ends, so a share can exceed 1. */
     private static long percent(double share) {
-return Math.min(100, Math.round(100 * share));
+        return Math.min(100, Math.round(100 * share));
     }
 }

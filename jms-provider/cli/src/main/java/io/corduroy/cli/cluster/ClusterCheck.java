@@ -121,10 +121,8 @@ public final class ClusterCheck {
         if (atRisk.isEmpty()) {
             return;
         }
-        List<String> zones = nodes.stream()
-                .map(AdminColumn.ZONE::textIn)
-                .distinct()
-                .toList();
+        List<String> zones =
+                nodes.stream().map(AdminColumn.ZONE::textIn).distinct().toList();
         String remedy =
                 "run \"corduroy cluster rebalance\", with enough nodes to leave every zone less than half of the replicas";
         if (zones.contains("")) {

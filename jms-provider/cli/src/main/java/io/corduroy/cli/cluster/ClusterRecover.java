@@ -1,10 +1,10 @@
 package io.corduroy.cli.cluster;
 
-import io.corduroy.cli.output.TypedCells;
 import io.corduroy.cli.command.Action;
 import io.corduroy.cli.command.ExitCode;
 import io.corduroy.cli.command.OfflineDirectoryOptions;
 import io.corduroy.cli.output.OutputOption;
+import io.corduroy.cli.output.TypedCells;
 import io.corduroy.server.cluster.OfflineReplicas.Copy;
 import io.corduroy.server.offline.OfflineNode;
 import java.io.IOException;
@@ -133,7 +133,9 @@ final class ClusterRecover extends Action {
         row.put("partition", copy.partition());
         row.put("epoch", copy.epoch());
         row.put("end", copy.endPosition());
-        row.put("last", copy.lastTimestampMs() == 0
+        row.put(
+                "last",
+                copy.lastTimestampMs() == 0
                         ? ""
                         : Instant.ofEpochMilli(copy.lastTimestampMs()).toString());
         row.put("copies", TypedCells.number(numbers(copy.voters())));

@@ -48,7 +48,8 @@ public record LoadSample(long atMs, List<Map<String, String>> logs) {
         for (int i = 0; i < logs.size(); i++) {
             Map<String, String> now = logs.get(i);
             Map<String, String> before = earlier.logs.get(i);
-            ToDoubleFunction<AdminColumn> perMs = column -> (column.numberIn(now) - column.numberIn(before)) / elapsedMs;
+            ToDoubleFunction<AdminColumn> perMs =
+                    column -> (column.numberIn(now) - column.numberIn(before)) / elapsedMs;
             int partition = (int) AdminColumn.PARTITION.numberIn(now);
             int node = (int) AdminColumn.NODE.numberIn(now);
             Map<String, Long> loopMs = loopMs(now);
@@ -143,6 +144,4 @@ public record LoadSample(long atMs, List<Map<String, String>> logs) {
     static Stream<String> words(Map<String, String> row, AdminColumn column) {
         return Stream.of(column.textIn(row).split("[ ,]", -1)).filter(word -> !word.isEmpty());
     }
-
-    
 }

@@ -1,6 +1,5 @@
 package io.corduroy.cli.logdump;
 
-import io.corduroy.cli.output.TypedCells;
 import io.corduroy.broker.state.StateMismatch;
 import io.corduroy.broker.storage.CheckpointCheck;
 import io.corduroy.cli.command.CommandFailure;
@@ -9,6 +8,7 @@ import io.corduroy.cli.command.ExitCode;
 import io.corduroy.cli.output.JsonRows;
 import io.corduroy.cli.output.OutputOption;
 import io.corduroy.cli.output.ProgressReporter;
+import io.corduroy.cli.output.TypedCells;
 import io.corduroy.log.LogInspector;
 import io.corduroy.log.storage.FileStorage;
 import java.io.IOException;
@@ -105,12 +105,7 @@ public final class LogCommand extends CommandGroup {
             List<LogInspector.Problem> problems = inspector(log.getValue()).verify(progress());
             for (LogInspector.Problem each : problems) {
                 rows.add(row(
-                        log.getKey(),
-                        each.severity(),
-                        each.file(),
-                        each.position(),
-                        each.found(),
-                        each.expected()));
+                        log.getKey(), each.severity(), each.file(), each.position(), each.found(), each.expected()));
             }
             if (isDamage(problems)) {
                 damaged = true;
@@ -195,10 +190,10 @@ public final class LogCommand extends CommandGroup {
     }
 
     private static Object oneDecimal(double value) {
-return TypedCells.number(String.format(Locale.ROOT, "%.1f", value));
-}
+        return TypedCells.number(String.format(Locale.ROOT, "%.1f", value));
+    }
 
-/** A data directory's partitions by name, or the one log that the directory is. */
+    /** A data directory's partitions by name, or the one log that the directory is. */
     private static Map<String, Path> logs(Path directory) throws IOException {
         if (!Files.isDirectory(directory)) {
             throw new CommandFailure(ExitCode.NOT_FOUND, directory + ": no such directory");

@@ -1,6 +1,5 @@
 package io.corduroy.cli.message;
 
-import io.corduroy.cli.output.JsonRows;
 import jakarta.jms.DeliveryMode;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
@@ -79,9 +78,7 @@ final class MessageRow {
     }
 
     private static Object deliveries(Message message) throws JMSException {
-        return message.propertyExists("JMSXDeliveryCount")
-                ? message.getIntProperty("JMSXDeliveryCount")
-                : "";
+        return message.propertyExists("JMSXDeliveryCount") ? message.getIntProperty("JMSXDeliveryCount") : "";
     }
 
     private static List<?> list(Enumeration<?> names) {

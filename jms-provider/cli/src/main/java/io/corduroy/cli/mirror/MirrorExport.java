@@ -145,7 +145,6 @@ final class MirrorExport extends Action {
             writer.finish();
             out.getFD().sync();
         }
-        return new TreeMap<>(Map.of(
-                "destination", destination, "file", file.toString(), "messages", messages.size()));
+        return new TreeMap<>(Map.of("destination", destination, "file", file.toString(), "messages", messages.size()));
     }
 }

@@ -1,12 +1,12 @@
 package io.corduroy.cli.mirror;
 
-import io.corduroy.cli.output.TypedCells;
 import io.corduroy.broker.storage.MirrorContacts;
 import io.corduroy.cli.command.Action;
 import io.corduroy.cli.command.CommandFailure;
 import io.corduroy.cli.command.DurationArgument;
 import io.corduroy.cli.command.ExitCode;
 import io.corduroy.cli.output.OutputOption;
+import io.corduroy.cli.output.TypedCells;
 import io.corduroy.server.mirror.MirrorControl;
 import io.corduroy.server.mirror.StoredCut;
 import java.io.IOException;
@@ -58,9 +58,7 @@ final class MirrorStatus extends Action {
                 cut.map(stored -> Instant.ofEpochMilli(stored.timeMs()).toString())
                         .orElse(""));
         row.put("cut-age-ms", ageMs.isPresent() ? ageMs.get() : "");
-        row.put(
-                "partitions",
-                cut.isPresent() ? cut.get().cut().created() : "");
+        row.put("partitions", cut.isPresent() ? cut.get().cut().created() : "");
         row.put("remaining-bytes", TypedCells.number(report.remainingBytes()));
         row.put("problem", report.problem());
         row.put(

@@ -1,6 +1,5 @@
 package io.corduroy.cli.output;
 
-import java.util.Objects;
 import io.corduroy.server.text.Printable;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -9,6 +8,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 /** Prints rows for people or for programs. */
@@ -22,11 +22,8 @@ enum Output {
             Set<String> textual = new LinkedHashSet<>();
             for (Map<String, ?> row : rows) {
                 row.keySet().forEach(column -> {
-String cell = cell(row, column);
-                    widths.merge(
-                            column,
-                            Math.max(column.length(), cell.length()),
-                            Math::max);
+                    String cell = cell(row, column);
+                    widths.merge(column, Math.max(column.length(), cell.length()), Math::max);
                     if (!cell.isEmpty() && !JsonRows.isNumber(cell)) {
                         textual.add(column);
                     }
@@ -55,10 +52,10 @@ String cell = cell(row, column);
         }
 
         private String cell(Map<String, ?> row, String column) {
-return Printable.line(Objects.toString(row.get(column), ""));
-}
+            return Printable.line(Objects.toString(row.get(column), ""));
+        }
 
-private Map<String, String> headOf(Map<String, Integer> widths) {
+        private Map<String, String> headOf(Map<String, Integer> widths) {
             Map<String, String> head = new LinkedHashMap<>();
             widths.keySet().forEach(column -> head.put(column, column.toUpperCase(Locale.ROOT)));
             return head;

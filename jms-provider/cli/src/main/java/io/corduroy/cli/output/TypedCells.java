@@ -4,10 +4,10 @@ import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.DestinationSetting;
 import java.math.BigDecimal;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.HashMap;
 import java.util.function.Function;
 
 /** Converts the text cells of a server's rows to the types that their columns declare. */
@@ -36,7 +36,8 @@ public final class TypedCells {
 
     private static Map<String, Object> row(Map<String, String> cells) {
         Map<String, Object> row = new LinkedHashMap<>();
-        cells.forEach((key, cell) -> row.put(key, PARSERS.getOrDefault(key, text -> text).apply(cell)));
+        cells.forEach((key, cell) ->
+                row.put(key, PARSERS.getOrDefault(key, text -> text).apply(cell)));
         // The value of an access rule is a name, unless the rule is a limit.
         if (LIMIT_RULES.contains(AdminColumn.RULE.textIn(cells))) {
             row.put(AdminColumn.RULE_VALUE.key(), number(AdminColumn.RULE_VALUE.textIn(cells)));
@@ -52,11 +53,13 @@ public final class TypedCells {
             }
         }
         for (AdminColumn column : AdminColumn.values()) {
-            parsers.put(column.key(), switch (column.type()) {
-                case TEXT -> cell -> cell;
-                case NUMBER -> TypedCells::number;
-                case FLAG -> TypedCells::flag;
-            });
+            parsers.put(
+                    column.key(),
+                    switch (column.type()) {
+                        case TEXT -> cell -> cell;
+                        case NUMBER -> TypedCells::number;
+                        case FLAG -> TypedCells::flag;
+                    });
         }
         return parsers;
     }

@@ -1,6 +1,5 @@
 package io.corduroy.cli.user;
 
-import io.corduroy.cli.output.TypedCells;
 import io.corduroy.cli.command.CommandFailure;
 import io.corduroy.cli.command.CommandGroup;
 import io.corduroy.cli.command.ConnectionOptions;
@@ -9,6 +8,7 @@ import io.corduroy.cli.command.Subcommand;
 import io.corduroy.cli.output.OutputOption;
 import io.corduroy.cli.output.StaleWarning;
 import io.corduroy.cli.output.Terminal;
+import io.corduroy.cli.output.TypedCells;
 import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminVerb;
@@ -280,7 +280,8 @@ public final class UserCommand extends CommandGroup {
             store.server().read(connection -> {
                 output.print(
                         VerbSpec.of(AdminVerb.USER_LIST).columns(),
-                        TypedCells.of(connection.administer(AdminVerb.USER_LIST, Map.of())), spec);
+                        TypedCells.of(connection.administer(AdminVerb.USER_LIST, Map.of())),
+                        spec);
                 if (StaleWarning.print(connection, spec)) {
                     throw new CommandFailure(ExitCode.UNREACHABLE, "the list may be out of date");
                 }

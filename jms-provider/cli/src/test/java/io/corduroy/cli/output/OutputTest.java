@@ -30,32 +30,32 @@ class OutputTest {
     }
 
     @Test
-void aRoleIsTextAndALimitIsANumber() {
-assertThat(json(Map.of("rule", "role", "value", "42"))).contains("\"value\": \"42\"");
-assertThat(json(Map.of("rule", "role", "value", "true"))).contains("\"value\": \"true\"");
-assertThat(json(Map.of("rule", "connections", "value", "42"))).contains("\"value\": 42");
-assertThat(json(Map.of("rule", "rate", "value", "42"))).contains("\"value\": 42");
-}
+    void aRoleIsTextAndALimitIsANumber() {
+        assertThat(json(Map.of("rule", "role", "value", "42"))).contains("\"value\": \"42\"");
+        assertThat(json(Map.of("rule", "role", "value", "true"))).contains("\"value\": \"true\"");
+        assertThat(json(Map.of("rule", "connections", "value", "42"))).contains("\"value\": 42");
+        assertThat(json(Map.of("rule", "rate", "value", "42"))).contains("\"value\": 42");
+    }
 
-@Test
-void aListOrALimitIsANumberOnlyIfItIsOneNumber() {
-assertThat(json(Map.of("partition", "3"))).isEqualTo("{\"partition\": 3}");
-assertThat(json(Map.of("partition", "3,1"))).isEqualTo("{\"partition\": \"3,1\"}");
-assertThat(json(Map.of("max-messages", "5"))).isEqualTo("{\"max-messages\": 5}");
-assertThat(json(Map.of("max-messages", "unlimited"))).isEqualTo("{\"max-messages\": \"unlimited\"}");
-assertThat(json(Map.of("send-rate", "0.0"))).isEqualTo("{\"send-rate\": 0.0}");
-assertThat(json(Map.of("dead-letter-queue", "5"))).isEqualTo("{\"dead-letter-queue\": \"5\"}");
-}
+    @Test
+    void aListOrALimitIsANumberOnlyIfItIsOneNumber() {
+        assertThat(json(Map.of("partition", "3"))).isEqualTo("{\"partition\": 3}");
+        assertThat(json(Map.of("partition", "3,1"))).isEqualTo("{\"partition\": \"3,1\"}");
+        assertThat(json(Map.of("max-messages", "5"))).isEqualTo("{\"max-messages\": 5}");
+        assertThat(json(Map.of("max-messages", "unlimited"))).isEqualTo("{\"max-messages\": \"unlimited\"}");
+        assertThat(json(Map.of("send-rate", "0.0"))).isEqualTo("{\"send-rate\": 0.0}");
+        assertThat(json(Map.of("dead-letter-queue", "5"))).isEqualTo("{\"dead-letter-queue\": \"5\"}");
+    }
 
-@Test
-void theRowsOfACommandKeepTheirJavaTypes() {
-assertThat(JsonRows.object(Map.of("log", "42"))).isEqualTo("{\"log\": \"42\"}");
-assertThat(JsonRows.object(Map.of("map", Map.of("n", 1.5f)))).isEqualTo("{\"map\": {\"n\": 1.5}}");
-assertThat(JsonRows.object(Map.of("map", Map.of()))).isEqualTo("{\"map\": {}}");
-}
+    @Test
+    void theRowsOfACommandKeepTheirJavaTypes() {
+        assertThat(JsonRows.object(Map.of("log", "42"))).isEqualTo("{\"log\": \"42\"}");
+        assertThat(JsonRows.object(Map.of("map", Map.of("n", 1.5f)))).isEqualTo("{\"map\": {\"n\": 1.5}}");
+        assertThat(JsonRows.object(Map.of("map", Map.of()))).isEqualTo("{\"map\": {}}");
+    }
 
-@Test
-void aTableHasItsNumbersToTheRight() {
+    @Test
+    void aTableHasItsNumbersToTheRight() {
         List<Map<String, String>> rows = List.of(row("orders.eu", "12", "false"), row("a", "100000", "true"));
 
         assertThat(print(Output.table, rows)).isEqualToNormalizingNewlines("""
@@ -101,10 +101,10 @@ void aTableHasItsNumbersToTheRight() {
     }
 
     private static String json(Map<String, String> row) {
-return JsonRows.object(TypedCells.of(List.of(row)).get(0));
-}
+        return JsonRows.object(TypedCells.of(List.of(row)).get(0));
+    }
 
-private static Map<String, String> row(String... cells) {
+    private static Map<String, String> row(String... cells) {
         Map<String, String> row = new LinkedHashMap<>();
         for (int i = 0; i < cells.length; i++) {
             row.put(COLUMNS.get(i), cells[i]);

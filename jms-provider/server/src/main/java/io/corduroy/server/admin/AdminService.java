@@ -78,7 +78,7 @@ public final class AdminService implements AdminEndpoint {
         admission = new AdminAdmission(heap.bytes(HeapLimit.ADMINISTRATION));
     }
 
-    /** Refuses anonymous callers while there is a reason. It is read after the policy, which their login may have preceded. */
+    /** Refuses anonymous callers while the supplier gives a reason. It is asked after the policy is read, because a caller may have logged in before that policy existed. */
     public void refuseAnonymousWhile(Supplier<Optional<String>> reason) {
         objectionToAnonymous = reason;
     }
@@ -297,6 +297,8 @@ public final class AdminService implements AdminEndpoint {
         // A node that has restarted without a quorum may not know the cluster level.
         boolean available =
                 clients.isAvailable() || (request.needsNoQuorum() && isolation().isPresent());
+        Consumer<String> record =
+                change -> audit(AuditLog.Outcome.ALLOWED, caller, request.verb().key(), change);
         if (request.spec().isOfUsers()) {
             new UserCommands(policies, logins, directory, worker).run(caller, request, completion);
         } else if (request.spec().isOfAccessRules() && available) {
@@ -306,12 +308,10 @@ public final class AdminService implements AdminEndpoint {
         } else if (request.verb() == AdminVerb.NODE_LOG_LEVELS || request.verb() == AdminVerb.NODE_SET_LOG_LEVEL) {
             logLevels.run(request, completion);
         } else if (request.spec().deletesIdle()) {
-            Consumer<String> record = deleted ->
-                    audit(AuditLog.Outcome.ALLOWED, caller, request.verb().key(), deleted);
+
             new IdleDeletion(clients, request, record, completion).start(worker);
         } else if (request.verb() == AdminVerb.DESTINATION_APPLY_RULES) {
-            Consumer<String> record = changed ->
-                    audit(AuditLog.Outcome.ALLOWED, caller, request.verb().key(), changed);
+
             new RuleApplication(clients, request, record, completion).start(worker);
         } else if (request.verb() == AdminVerb.GROUP_LIST) {
             GroupQueries.run(

@@ -88,9 +88,8 @@ record ConnectionCommand(
                     .filter(row -> user.isEmpty() || user.get().equals(row.get(AdminColumn.USER.key())))
                     .filter(row -> address.isEmpty() || isFrom(row, address.get()))
                     .toList();
-            List<String> ids = chosen.stream()
-                    .map(AdminColumn.CONNECTION::textIn)
-                    .toList();
+            List<String> ids =
+                    chosen.stream().map(AdminColumn.CONNECTION::textIn).toList();
             if (request.flag(AdminArgument.DRY_RUN)) {
                 completion.onDone(chosen);
             } else if (address.isEmpty()) { // first, so that it does not end the connections that replace them

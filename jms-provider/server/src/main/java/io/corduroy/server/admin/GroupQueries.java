@@ -154,8 +154,6 @@ final class GroupQueries {
                 AdminColumn.OFFSET.numberIn(row));
     }
 
-    
-
     private CompletableFuture<List<Map<String, String>>> admin(AdminVerb verb, Map<String, String> arguments) {
         CompletableFuture<List<Map<String, String>>> rows = new CompletableFuture<>();
         new AdminOperation(engine, completing(rows)).execute(new AdminRequest(verb, arguments));

@@ -119,7 +119,7 @@ final class IdleDeletion {
         proceed();
     }
 
-    /** The time since the listing is added, so that a use after it counts however long the deletions take. */
+    /** Adds the time since the listing to the required idle time, so that any use after the listing prevents the deletion. */
     private AdminRequest deletionOf(Map<String, String> row) {
         long idleMs = request.durationMs(AdminArgument.IDLE).orElseThrow()
                 + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - listedNs);

@@ -1,6 +1,5 @@
 package io.corduroy.server.admin;
 
-import io.corduroy.protocol.frame.Row;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
 import io.corduroy.protocol.AdminArgument;
@@ -8,12 +7,10 @@ import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.InvalidArgumentException;
-import io.corduroy.protocol.VerbSpec;
+import io.corduroy.protocol.frame.Row;
 import io.corduroy.server.link.QueryHandlers;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -34,7 +31,7 @@ record LogLevels(NodeQueries queries, Executor worker) implements QueryHandlers.
 
     private static final long DEFAULT_MS = Duration.ofMinutes(15).toMillis();
     private static final long MAX_MS = Duration.ofDays(1).toMillis();
-    
+
     private static final String DETAIL = AdminColumn.DETAIL.key();
 
     void run(AdminRequest request, Completion<List<Map<String, String>>> completion) {
@@ -73,14 +70,14 @@ record LogLevels(NodeQueries queries, Executor worker) implements QueryHandlers.
 
     private static Map<String, String> onNode(int node, Map<String, String> cells) {
         Row row = new Row(AdminVerb.NODE_LOG_LEVELS);
-cells.forEach(row::set);
-return row.set(AdminColumn.NODE, node);
+        cells.forEach(row::set);
+        return row.set(AdminColumn.NODE, node);
     }
 
     private static void finish(List<Map<String, String>> rows, Completion<List<Map<String, String>>> completion) {
         if (rows.stream().allMatch(row -> AdminColumn.LOG_LEVEL.textIn(row).isEmpty())) {
-            completion.onFailed(Failure.invalid(
-                    rows.isEmpty() ? "no node is known yet" : AdminColumn.DETAIL.textIn(rows.get(0))));
+            completion.onFailed(
+                    Failure.invalid(rows.isEmpty() ? "no node is known yet" : AdminColumn.DETAIL.textIn(rows.get(0))));
         } else {
             completion.onDone(rows);
         }
@@ -115,8 +112,12 @@ return row.set(AdminColumn.NODE, node);
     }
 
     private static Map<String, String> row(LogControl.Level level) {
-Row row = new Row(AdminVerb.NODE_LOG_LEVELS).set(AdminColumn.LOGGER, level.logger()).set(AdminColumn.LOG_LEVEL, level.level());
-level.until().ifPresent(time -> row.set(AdminColumn.UNTIL, time.truncatedTo(ChronoUnit.SECONDS).toString()));
-return row;
-}
+        Row row = new Row(AdminVerb.NODE_LOG_LEVELS)
+                .set(AdminColumn.LOGGER, level.logger())
+                .set(AdminColumn.LOG_LEVEL, level.level());
+        level.until()
+                .ifPresent(time -> row.set(
+                        AdminColumn.UNTIL, time.truncatedTo(ChronoUnit.SECONDS).toString()));
+        return row;
+    }
 }

@@ -107,7 +107,7 @@ final class RuleApplication {
         return row;
     }
 
-    /** Empty if the configuration is to win. */
+    /** Why the stored value is kept; empty if the configured value replaces it. */
     private String reasonToKeep(RuleRows.Difference difference) {
         return switch (difference.source()) {
             case "command" ->

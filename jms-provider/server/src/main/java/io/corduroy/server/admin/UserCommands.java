@@ -1,7 +1,5 @@
 package io.corduroy.server.admin;
 
-import java.util.ArrayList;
-import io.corduroy.protocol.frame.Row;
 import io.corduroy.broker.access.AccessPolicy;
 import io.corduroy.broker.access.LoginTable;
 import io.corduroy.client.engine.Completion;
@@ -10,11 +8,13 @@ import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
+import io.corduroy.protocol.frame.Row;
 import io.corduroy.server.login.Account;
 import io.corduroy.server.login.UserChange;
 import io.corduroy.server.login.UserDirectory;
 import io.corduroy.server.login.Users;
 import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -50,12 +50,21 @@ record UserCommands(
         names.addAll(ofFile.names());
         names.addAll(stored.names());
         List<Map<String, String>> rows = new ArrayList<>();
-for (String name : names) {
-Optional<Account> account = ofFile.accountOf(name).or(() -> stored.accountOf(name));
-rows.add(new Row(AdminVerb.USER_LIST).set(AdminColumn.USER_NAME, name).set(AdminColumn.LOCAL, ofFile.accountOf(name).isPresent()).set(AdminColumn.SUPERUSER, superusers.contains(name)).set(AdminColumn.IN_CLUSTER, stored.accountOf(name).isPresent()).set(AdminColumn.DISABLED, account.filter(Account::disabled).isPresent()).set(AdminColumn.OLD_PASSWORD, account.flatMap(Account::old).isPresent()).set(AdminColumn.SCRAM, account.flatMap(each -> each.current().scram()).isPresent()));
-}
-return rows;
-}
+        for (String name : names) {
+            Optional<Account> account = ofFile.accountOf(name).or(() -> stored.accountOf(name));
+            rows.add(new Row(AdminVerb.USER_LIST)
+                    .set(AdminColumn.USER_NAME, name)
+                    .set(AdminColumn.LOCAL, ofFile.accountOf(name).isPresent())
+                    .set(AdminColumn.SUPERUSER, superusers.contains(name))
+                    .set(AdminColumn.IN_CLUSTER, stored.accountOf(name).isPresent())
+                    .set(AdminColumn.DISABLED, account.filter(Account::disabled).isPresent())
+                    .set(AdminColumn.OLD_PASSWORD, account.flatMap(Account::old).isPresent())
+                    .set(
+                            AdminColumn.SCRAM,
+                            account.flatMap(each -> each.current().scram()).isPresent()));
+        }
+        return rows;
+    }
 
     private void change(
             AdminAuthorizer.Caller caller,

@@ -1,16 +1,15 @@
 package io.corduroy.server.cluster;
 
-import io.corduroy.protocol.AdminVerb;
-import io.corduroy.protocol.frame.Row;
 import io.corduroy.metadata.ClusterImage;
 import io.corduroy.metadata.ClusterImage.Node;
 import io.corduroy.metadata.ClusterImage.Partition;
 import io.corduroy.protocol.AdminColumn;
+import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.ZoneName;
+import io.corduroy.protocol.frame.Row;
 import io.corduroy.replication.Release;
 import io.corduroy.server.cluster.ClusterHealth.PartitionHealth;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -26,27 +25,37 @@ final class ClusterTables {
         for (Node node : known.nodes().values()) {
             Row row = new Row(AdminVerb.CLUSTER_STATUS);
             row.set(AdminColumn.NODE, node.number());
-            row.set(AdminColumn.PRESENCE, (node.present() ? "here" : "gone")
+            row.set(
+                    AdminColumn.PRESENCE,
+                    (node.present() ? "here" : "gone")
                             + (node.draining() ? ", draining" : "")
                             + (node.leaving() ? ", leaving" : ""));
             row.set(AdminColumn.ADDRESS, node.clientAddress());
-            row.set(AdminColumn.LEADS, known.partitions().values().stream()
+            row.set(
+                    AdminColumn.LEADS,
+                    known.partitions().values().stream()
                             .filter(partition -> partition.leader() == node.number())
                             .map(partition -> Integer.toString(partition.number()))
                             .collect(Collectors.joining(" ")));
-            row.set(AdminColumn.BEHIND, known.partitions().values().stream()
+            row.set(
+                    AdminColumn.BEHIND,
+                    known.partitions().values().stream()
                             .filter(partition -> partition.copies().isCatchingUp(node.number()))
                             .map(partition -> Integer.toString(partition.number()))
                             .collect(Collectors.joining(" ")));
             Release release = known.releases().byNode().get(node.number());
             row.set(AdminColumn.RELEASE, release == null ? "" : release.product());
             row.set(AdminColumn.LEVEL, known.releases().level());
-            row.set(AdminColumn.NEWEST_LEVEL, release == null ? "" : Integer.toString(release.levels().newest()));
+            row.set(
+                    AdminColumn.NEWEST_LEVEL,
+                    release == null ? "" : Integer.toString(release.levels().newest()));
             row.set(AdminColumn.OFFLINE, numbers(health.offlineOn(node.number())));
             row.set(AdminColumn.UNDER_REPLICATED, numbers(health.outOfSyncOn(node.number())));
             String zone = known.zones().of(node.number());
             row.set(AdminColumn.ZONE, zone);
-            row.set(AdminColumn.ZONE_RISK, numbers(health.numbers(
+            row.set(
+                    AdminColumn.ZONE_RISK,
+                    numbers(health.numbers(
                             each -> health.criticalZonesOf(each.partition()).contains(zone))));
             rows.add(row);
         }
@@ -76,8 +85,12 @@ final class ClusterTables {
     }
 
     private static void addHealth(PartitionHealth health, Row row) {
-        row.set(AdminColumn.HEALTH, health.isOffline() ? "offline" : health.isUnderReplicated() ? "under-replicated" : "ok");
-        row.set(AdminColumn.OUT_OF_SYNC, health.replicas().stream()
+        row.set(
+                AdminColumn.HEALTH,
+                health.isOffline() ? "offline" : health.isUnderReplicated() ? "under-replicated" : "ok");
+        row.set(
+                AdminColumn.OUT_OF_SYNC,
+                health.replicas().stream()
                         .filter(replica -> !replica.isInSync())
                         .map(replica ->
                                 replica.node() + ":" + replica.state().name().toLowerCase(Locale.ROOT))

@@ -1,15 +1,14 @@
 package io.corduroy.server.cluster;
 
-import io.corduroy.protocol.AdminVerb;
-import io.corduroy.protocol.frame.Row;
 import io.corduroy.metadata.ClusterImage;
 import io.corduroy.metadata.ClusterImage.Node;
 import io.corduroy.metadata.PartitionCounts;
 import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminRequest;
+import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.InvalidArgumentException;
-import java.util.LinkedHashMap;
+import io.corduroy.protocol.frame.Row;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,17 +1,15 @@
 package io.corduroy.server.cluster;
 
-import io.corduroy.protocol.frame.Row;
 import io.corduroy.metadata.ClusterImage;
 import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.InvalidArgumentException;
-import io.corduroy.protocol.VerbSpec;
+import io.corduroy.protocol.frame.Row;
 import io.corduroy.server.health.IsolationNotice;
 import io.corduroy.server.link.LinkContext.ClusterAcceptor;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,9 +1,8 @@
 package io.corduroy.server.health;
 
+import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.frame.Row;
-import io.corduroy.protocol.AdminColumn;
-import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
@@ -23,6 +22,11 @@ public record Problem(int node, ProblemKind kind, String detail) {
 
     /** As a row of {@code cluster.problems}. */
     public Map<String, String> row() {
-        return new Row(AdminVerb.CLUSTER_PROBLEMS).set(AdminColumn.NODE, node).set(AdminColumn.PROBLEM, kind.key()).set(AdminColumn.SEVERITY, kind.severity()).set(AdminColumn.DETAIL, detail).set(AdminColumn.REMEDY, kind.remedy());
+        return new Row(AdminVerb.CLUSTER_PROBLEMS)
+                .set(AdminColumn.NODE, node)
+                .set(AdminColumn.PROBLEM, kind.key())
+                .set(AdminColumn.SEVERITY, kind.severity())
+                .set(AdminColumn.DETAIL, detail)
+                .set(AdminColumn.REMEDY, kind.remedy());
     }
 }

@@ -1,6 +1,5 @@
 package io.corduroy.server.lifecycle;
 
-import io.corduroy.protocol.frame.Row;
 import io.corduroy.metadata.PartitionCounts;
 import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminRequest;
@@ -8,7 +7,7 @@ import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.InvalidArgumentException;
 import io.corduroy.protocol.MetadataImage;
 import io.corduroy.protocol.MetadataImage.PartitionInfo;
-import io.corduroy.protocol.VerbSpec;
+import io.corduroy.protocol.frame.Row;
 import io.corduroy.server.admin.InternalClients;
 import io.corduroy.server.cluster.GrowthRequests;
 import io.corduroy.server.cluster.Topology;
@@ -25,7 +24,6 @@ import io.corduroy.server.partition.PartitionRunner.PartitionIdentity;
 import io.corduroy.transport.loop.Loop;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

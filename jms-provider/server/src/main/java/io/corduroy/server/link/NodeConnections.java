@@ -1,12 +1,12 @@
 package io.corduroy.server.link;
 
-import io.corduroy.protocol.frame.Row;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.frame.Row;
 import io.corduroy.server.partition.ClientLogin;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,6 +56,16 @@ record NodeConnections(LinkContext context, ClientRegistry registry, QueryHandle
     }
 
     private Map<String, String> row(ClientLogin client, ServerLink link) {
-        return new Row(AdminVerb.CONNECTION_LIST).set(AdminColumn.CONNECTION, client.instance().toString()).set(AdminColumn.CLIENT_ID, link.clientName().orElse(client.clientId())).set(AdminColumn.USER, client.verifiedUser()).set(AdminColumn.PEER, client.peer()).set(AdminColumn.PRODUCT, client.product()).set(AdminColumn.PROTOCOL, link.protocol()).set(AdminColumn.STATUS, "connected").set(AdminColumn.CONNECTED_MS, link.ageMs()).set(AdminColumn.NODE, context.node()).set(AdminColumn.PASSWORD_USED, link.standing().passwordUsed());
+        return new Row(AdminVerb.CONNECTION_LIST)
+                .set(AdminColumn.CONNECTION, client.instance().toString())
+                .set(AdminColumn.CLIENT_ID, link.clientName().orElse(client.clientId()))
+                .set(AdminColumn.USER, client.verifiedUser())
+                .set(AdminColumn.PEER, client.peer())
+                .set(AdminColumn.PRODUCT, client.product())
+                .set(AdminColumn.PROTOCOL, link.protocol())
+                .set(AdminColumn.STATUS, "connected")
+                .set(AdminColumn.CONNECTED_MS, link.ageMs())
+                .set(AdminColumn.NODE, context.node())
+                .set(AdminColumn.PASSWORD_USED, link.standing().passwordUsed());
     }
 }

@@ -79,7 +79,8 @@ public final class AdminOperation {
         DestinationName name = request.destination();
         switch (verb) {
             case QUEUE_CREATE, TOPIC_CREATE -> new DestinationChanges(steps, request, timer).create(name);
-            case QUEUE_STAT, TOPIC_STAT -> steps.stat(name, found -> steps.finish(List.of(PartitionedRows.merge(found.rows()))));
+            case QUEUE_STAT, TOPIC_STAT ->
+                steps.stat(name, found -> steps.finish(List.of(PartitionedRows.merge(found.rows()))));
             case QUEUE_ALTER, TOPIC_ALTER, QUEUE_PAUSE, QUEUE_RESUME -> exclusively(request, AtomicChanges::alter);
             case QUEUE_DELETE, TOPIC_DELETE -> exclusively(request, AtomicChanges::delete);
             case SUBSCRIPTION_CREATE -> exclusively(request, AtomicChanges::createSubscription);
@@ -144,7 +145,7 @@ public final class AdminOperation {
             steps.statHome(name, new ReplayOperation(engine, request, completion)::start);
             return;
         }
-        // Prepared steps do not exclude each other, so forks to one name take turns at the home of that name.
+        // Two forks could both prepare the creation of the same queue, so a fork locks the new name at its home.
         boolean forks = request.verb() == AdminVerb.QUEUE_FORK;
         atomically(
                 forks ? queue(request.required(AdminArgument.FORK_NAME)) : name,
@@ -280,7 +281,8 @@ public final class AdminOperation {
     }
 
     /**
-     * Returns the settings at a destination's home. The empty alteration proves its leadership and cancels announced changes.
+     * Returns the settings at a destination's home. An alteration without changes goes first: it proves that the responding node
+     * still leads the home, and cancels announced changes.
      *
      * @param create whether to create a missing queue, or gathered topic, first
      */
@@ -311,8 +313,7 @@ public final class AdminOperation {
             steps.refuse(ErrorCode.INVALID_ARGUMENT, from.name(), "is both source and target");
             return;
         }
-        boolean canForward =
-                !AdminColumn.KIND.textIn(to.rows().get(0)).startsWith("temporary");
+        boolean canForward = !AdminColumn.KIND.textIn(to.rows().get(0)).startsWith("temporary");
         IntPredicate reaches =
                 partition -> canForward || to.layout().partitions().contains(partition);
         for (Map<String, String> queuePartition : from.rows()) {
@@ -330,7 +331,8 @@ public final class AdminOperation {
         List<Recipient> sources = from.queuePartitions().stream()
                 .filter(each -> reaches.test(each.partition()))
                 .toList();
-        // The steps of an atomic operation run side by side, and each would take the same room. So would another move.
+        // A target with limits is filled from one queue partition at a time, under a lock. Concurrent steps, or
+        // another move, would each count the same free room.
         Runnable move = to.isLimited()
                 ? () -> atomically(
                         to.name(),
@@ -345,8 +347,8 @@ public final class AdminOperation {
     }
 
     private void remove(AdminRequest request, DestinationName queue, List<Recipient> queuePartitions) {
-        // A recorded step cannot fix a limited number of delayed messages, because they have no sequences.
-        // Named messages need no record: a repetition takes no others.
+        // Delayed messages have no sequences, so a prepared step could not record which of them it takes.
+        // Messages that the request names need no prepared step, because repeating the request takes no others.
         if (queuePartitions.size() < 2
                 || request.text(AdminArgument.MESSAGES).isPresent()
                 || request.verb() == AdminVerb.MESSAGE_DELIVER
@@ -367,9 +369,7 @@ public final class AdminOperation {
             AdminRequest request,
             List<Recipient> queuePartitions,
             List<Map<String, String>> earlier) {
-        long left = request.limit()
-                - AdminColumn.AFFECTED.sumOf(earlier)
-                - AdminColumn.SKIPPED.sumOf(earlier);
+        long left = request.limit() - AdminColumn.AFFECTED.sumOf(earlier) - AdminColumn.SKIPPED.sumOf(earlier);
         if (queuePartitions.isEmpty() || left <= 0) {
             steps.finish(List.of(PartitionedRows.affected(request.verb(), earlier)));
             return;

@@ -22,6 +22,9 @@ import java.util.function.Consumer;
 /** The requests that administrative operations consist of. A request that fails ends the operation. */
 record AdminSteps(ClientEngine engine, Completion<List<Map<String, String>>> completion) {
 
+    /** The responses of a queue partition that lacks the destination or subscription. */
+    static final Set<ErrorCode> MISSING = Set.of(ErrorCode.DESTINATION_UNKNOWN, ErrorCode.SUBSCRIPTION_UNKNOWN);
+
     static Map<String, String> named(DestinationName name) {
         return Map.of(AdminArgument.NAME.key(), name.name());
     }

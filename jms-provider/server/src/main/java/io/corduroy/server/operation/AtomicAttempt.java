@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -24,7 +23,6 @@ import java.util.function.UnaryOperator;
  */
 final class AtomicAttempt {
     private static final int MAX_ATTEMPTS = 5;
-    private static final Set<ErrorCode> MISSING = Set.of(ErrorCode.DESTINATION_UNKNOWN, ErrorCode.SUBSCRIPTION_UNKNOWN);
 
     private final Order order;
     private final ClientEngine engine;
@@ -126,7 +124,7 @@ final class AtomicAttempt {
         Map<Integer, Failure> failures = new TreeMap<>();
         Runnable onResponse = afterAll(stage.size(), () -> {
             Optional<Failure> refusal = failures.values().stream()
-                    .filter(each -> !MISSING.contains(each.code()))
+                    .filter(each -> !AdminSteps.MISSING.contains(each.code()))
                     .findFirst();
             prepared.missing().addAll(failures.values());
             refusal.ifPresentOrElse(steps().completion()::onFailed, () -> then.accept(prepared));

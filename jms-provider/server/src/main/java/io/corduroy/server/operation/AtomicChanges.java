@@ -85,8 +85,8 @@ record AtomicChanges(AtomicAttempt attempt, AdminRequest request, AdminOperation
     void followRules(DestinationName name) {
         AdminSteps steps = attempt.steps();
         steps.statHome(name, found -> {
-            List<String> sources = List.of(AdminColumn.SOURCES.textIn(found.rows().get(0))
-                    .split("; ", -1));
+            List<String> sources =
+                    List.of(AdminColumn.SOURCES.textIn(found.rows().get(0)).split("; ", -1));
             if (Stream.of(request.required(AdminArgument.UNSET).split(",", -1))
                     .allMatch(key -> sources.contains(key + "=" + RuleRows.FOLLOWS_RULES))) {
                 alter(name);
@@ -135,9 +135,9 @@ record AtomicChanges(AtomicAttempt attempt, AdminRequest request, AdminOperation
     }
 
     /**
-     * The home goes first: a queue partition that is created later gets its settings. An attempt that has lost its turn
-     * in a failover can still add queue partitions to a stream, which a concurrent alteration misses. They catch up
-     * here, before producers use them.
+     * The home goes first: a queue partition that is created later gets its settings. An attempt that has lost its lock
+     * in a failover can still add partitions to a stream, and a concurrent alteration misses those. This gives them the
+     * settings that they missed, before producers use them.
      */
     private List<List<Step>> alteration(DestinationInfo destination) {
         Map<String, String> changes = direct(attempt.steps()).otherSettings();

@@ -1,6 +1,5 @@
 package io.corduroy.server.operation;
 
-import io.corduroy.protocol.frame.Row;
 import io.corduroy.client.engine.AdminClient;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.protocol.AdminArgument;
@@ -9,6 +8,7 @@ import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.frame.Row;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -57,8 +57,7 @@ final class DeadLetterRetry {
         }
         Map<Target, Long> counts = new LinkedHashMap<>();
         for (Map<String, String> row : rows) {
-            Target target = new Target(
-                    AdminColumn.TARGET.textIn(row), AdminColumn.DETAIL.textIn(row));
+            Target target = new Target(AdminColumn.TARGET.textIn(row), AdminColumn.DETAIL.textIn(row));
             counts.merge(target, AdminColumn.MESSAGES.numberIn(row), Long::sum);
         }
         next(counts.entrySet().iterator());
@@ -119,8 +118,7 @@ final class DeadLetterRetry {
         String most = target.getOrDefault(DestinationSetting.MAX_MESSAGES.key(), "unlimited");
         boolean mayStop = !target.getOrDefault(DestinationSetting.MAX_BYTES.key(), "unlimited")
                         .equals("unlimited")
-                || (!most.equals("unlimited")
-                        && AdminColumn.MESSAGES.numberIn(target) + wanted > Long.parseLong(most));
+                || (!most.equals("unlimited") && AdminColumn.MESSAGES.numberIn(target) + wanted > Long.parseLong(most));
         return mayStop ? "the retry stops when the queue reaches its max-messages or max-bytes" : "";
     }
 
@@ -132,6 +130,10 @@ final class DeadLetterRetry {
 
     private void report(String target, long affected, long skipped, String detail) {
         left -= affected;
-        result.add(new Row(request.verb()).set(AdminColumn.TARGET, target).set(AdminColumn.AFFECTED, affected).set(AdminColumn.SKIPPED, skipped).set(AdminColumn.DETAIL, detail));
+        result.add(new Row(request.verb())
+                .set(AdminColumn.TARGET, target)
+                .set(AdminColumn.AFFECTED, affected)
+                .set(AdminColumn.SKIPPED, skipped)
+                .set(AdminColumn.DETAIL, detail));
     }
 }

@@ -76,8 +76,10 @@ public final class ListRows {
     /** A connection has a row from each node that it is connected to, and from each partition that it is attached to. */
     private static List<Map<String, String>> connections(AdminRequest request, List<Map<String, String>> rows) {
         Map<String, List<Map<String, String>>> byId = new TreeMap<>();
-        rows.forEach(row -> byId.computeIfAbsent(CONNECTION.textIn(row), id -> new ArrayList<>()).add(row));
-        NamePattern wanted = NamePattern.containing(request.text(AdminArgument.CLIENT).orElse(""));
+        rows.forEach(row -> byId.computeIfAbsent(CONNECTION.textIn(row), id -> new ArrayList<>())
+                .add(row));
+        NamePattern wanted =
+                NamePattern.containing(request.text(AdminArgument.CLIENT).orElse(""));
         return byId.values().stream()
                 .filter(parts -> Stream.of(CONNECTION, CLIENT_ID, USER, PEER)
                         .flatMap(column -> PartitionedRows.cells(column, parts).stream())
@@ -92,12 +94,17 @@ public final class ListRows {
         Row row = new Row(AdminVerb.CONNECTION_LIST);
         for (AdminColumn column : AdminColumn.values()) {
             if (row.containsKey(column.key())) {
-                row.set(column, switch (column.merge()) {
-                    case FIRST -> PartitionedRows.firstCell(column, parts);
-                    case SUM -> Long.toString(column.sumOf(parts));
-                    case SUM_OF_RATES -> AdminColumn.formatRate(parts.stream().mapToDouble(column::rateIn).sum());
-                    default -> PartitionedRows.merge(column, parts);
-                });
+                row.set(
+                        column,
+                        switch (column.merge()) {
+                            case FIRST -> PartitionedRows.firstCell(column, parts);
+                            case SUM -> Long.toString(column.sumOf(parts));
+                            case SUM_OF_RATES ->
+                                AdminColumn.formatRate(parts.stream()
+                                        .mapToDouble(column::rateIn)
+                                        .sum());
+                            default -> PartitionedRows.merge(column, parts);
+                        });
             }
         }
         long consumers = PartitionedRows.cells(AdminColumn.CONSUMER, parts).stream()

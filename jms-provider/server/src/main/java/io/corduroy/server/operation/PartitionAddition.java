@@ -123,8 +123,7 @@ final class PartitionAddition {
                 present -> steps.ask(first, AdminVerb.SUBSCRIPTION_LIST, topic, wanted -> {
                     List<Map<String, String>> missing = durableOnlyIn(wanted, present);
                     complete &= missing.isEmpty()
-                            && AdminColumn.CONSUMERS.sumOf(present)
-                                    >= AdminColumn.CONSUMERS.sumOf(wanted)
+                            && AdminColumn.CONSUMERS.sumOf(present) >= AdminColumn.CONSUMERS.sumOf(wanted)
                             && present.size() >= wanted.size();
                     List<Map<String, String>> deleted = durableOnlyIn(present, wanted);
                     complete &= deleted.isEmpty();

@@ -11,7 +11,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** Merges the rows that several partitions return about one object, by the {@link AdminColumn.Merge} rule of each column. */
@@ -46,10 +45,12 @@ final class PartitionedRows {
             case FIRST -> column.textIn(rows.get(0));
             case SUM -> Long.toString(column.sumOf(rows));
             case SUM_IF_COMPLETE -> complete ? Long.toString(column.sumOf(rows)) : "";
-            case SUM_OF_RATES -> AdminColumn.formatRate(rows.stream().mapToDouble(column::rateIn).sum());
+            case SUM_OF_RATES ->
+                AdminColumn.formatRate(rows.stream().mapToDouble(column::rateIn).sum());
             case MAX -> Collections.max(cells, NUMERICALLY);
             case MIN_IF_COMPLETE -> complete ? Collections.min(cells, NUMERICALLY) : "";
-            case OF_LEAST_IDLE -> column.textIn(Collections.min(rows, Comparator.comparingLong(AdminColumn.IDLE_MS::numberIn)));
+            case OF_LEAST_IDLE ->
+                column.textIn(Collections.min(rows, Comparator.comparingLong(AdminColumn.IDLE_MS::numberIn)));
             case ANY_TRUE -> Boolean.toString(cells.contains("true"));
             case ANY_TEXT -> Collections.max(cells);
             case LIST -> String.join(",", new LinkedHashSet<>(cells));
@@ -62,10 +63,12 @@ final class PartitionedRows {
     }
 
     /** Merges the rows that have equal identities, and keeps the order in which those first occur. */
-    static List<Map<String, String>> mergeBy(List<Map<String, String>> rows, Function<Map<String, String>, Object> identity) {
+    static List<Map<String, String>> mergeBy(
+            List<Map<String, String>> rows, Function<Map<String, String>, Object> identity) {
         Map<Object, List<Map<String, String>>> groups = new LinkedHashMap<>();
         for (Map<String, String> row : rows) {
-            groups.computeIfAbsent(identity.apply(row), any -> new ArrayList<>(1)).add(row);
+            groups.computeIfAbsent(identity.apply(row), any -> new ArrayList<>(1))
+                    .add(row);
         }
         return groups.values().stream().map(PartitionedRows::merge).toList();
     }

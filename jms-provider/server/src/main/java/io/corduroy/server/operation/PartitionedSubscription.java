@@ -12,8 +12,6 @@ import java.util.Set;
  */
 record PartitionedSubscription(AdminSteps steps, AdminRequest request) {
 
-    private static final Set<ErrorCode> MISSING = Set.of(ErrorCode.DESTINATION_UNKNOWN, ErrorCode.SUBSCRIPTION_UNKNOWN);
-
     void create(DestinationInfo topic) {
         steps.changing().askEach(topic.queuePartitions(), request.verb(), request.arguments(), Set.of(), existing -> {
             if (existing.size() == topic.layout().size()) {
@@ -52,7 +50,7 @@ record PartitionedSubscription(AdminSteps steps, AdminRequest request) {
                 queuePartitions.subList(1, queuePartitions.size()),
                 request.verb(),
                 request.arguments(),
-                MISSING,
+                AdminSteps.MISSING,
                 rows -> steps.ask(queuePartitions.get(0), request.verb(), request.arguments(), first -> {
                     rows.addAll(0, first);
                     steps.finish(List.of(PartitionedRows.merge(rows)));

@@ -212,8 +212,7 @@ final class ReplayOperation {
         whole.put(
                 AdminColumn.DETAIL.key(),
                 rows.stream()
-                        .flatMap(row -> Stream.of(
-                                AdminColumn.DETAIL.textIn(row).split("; ", -1)))
+                        .flatMap(row -> Stream.of(AdminColumn.DETAIL.textIn(row).split("; ", -1)))
                         .filter(note -> !note.isEmpty())
                         .distinct()
                         .collect(Collectors.joining("; ")));
@@ -246,8 +245,6 @@ final class ReplayOperation {
                 .flatMap(queuePartition -> queuePartition.failure.stream())
                 .findFirst();
     }
-
-    
 
     private void refuse(String text) {
         completion.onFailed(Failure.invalid(text));

@@ -30,7 +30,7 @@ final class RoutingSteps {
         }
     }
 
-    /** The queue is marked first: if the rest fails, a mark without a binding does no harm. */
+    /** Sets the queue's {@code bound} flag before creating the binding. If the creation fails, the flag alone does no harm. */
     static void changeBinding(
             AdminSteps steps,
             AdminRequest request,

@@ -1,14 +1,12 @@
 package io.corduroy.server.operation;
 
-import io.corduroy.protocol.frame.Row;
 import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.VerbSpec;
+import io.corduroy.protocol.frame.Row;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -29,10 +27,7 @@ final class TraceRows {
             String time = AdminColumn.TIME.textIn(row);
             String rank = time.isEmpty()
                     ? time
-                    : latest.merge(
-                            AdminColumn.PARTITION.textIn(row),
-                            time,
-                            (a, b) -> a.compareTo(b) < 0 ? b : a);
+                    : latest.merge(AdminColumn.PARTITION.textIn(row), time, (a, b) -> a.compareTo(b) < 0 ? b : a);
             byTime.computeIfAbsent(rank, any -> new ArrayList<>()).add(row);
         }
         List<Map<String, String>> merged = new ArrayList<>();
@@ -51,6 +46,8 @@ final class TraceRows {
     }
 
     private static Map<String, String> unknown(String detail) {
-        return new Row(AdminVerb.MESSAGE_TRACE).set(AdminColumn.EVENT, "unknown").set(AdminColumn.DETAIL, detail);
+        return new Row(AdminVerb.MESSAGE_TRACE)
+                .set(AdminColumn.EVENT, "unknown")
+                .set(AdminColumn.DETAIL, detail);
     }
 }

@@ -11,7 +11,6 @@ import io.corduroy.server.operation.AtomicAttempt.Step;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
@@ -24,7 +23,6 @@ import java.util.function.Consumer;
  *     idle
  */
 record Unsubscription(AdminSteps steps, AdminRequest request, int asker, String ticket) {
-    private static final Set<ErrorCode> MISSING = Set.of(ErrorCode.DESTINATION_UNKNOWN, ErrorCode.SUBSCRIPTION_UNKNOWN);
 
     /** The search takes no lock, so the partitions that have nothing to do wait for no deletion. */
     void start() {
@@ -44,7 +42,7 @@ record Unsubscription(AdminSteps steps, AdminRequest request, int asker, String 
         AdminSteps.inTurn(
                 topic.queuePartitions().iterator(),
                 (queuePartition, next) -> search.askEach(
-                        List.of(queuePartition), AdminVerb.SUBSCRIPTION_STAT, arguments, MISSING, rows -> {
+                        List.of(queuePartition), AdminVerb.SUBSCRIPTION_STAT, arguments, AdminSteps.MISSING, rows -> {
                             if (rows.isEmpty()) {
                                 next.run();
                             } else if (queuePartition.partition() == asker) {

@@ -55,8 +55,8 @@ record WildcardCoverage(AdminSteps steps, AdminOperation.Timer timer, Destinatio
                     for (Map<String, String> row : rows) {
                         TopicPattern.of(new DestinationName(topic.kind(), AdminColumn.NAME.textIn(row)))
                                 .filter(pattern -> pattern.matches(topic.name()))
-                                .ifPresent(pattern -> counts.put(
-                                        pattern.toString(), AdminColumn.SUBSCRIPTIONS.numberIn(row)));
+                                .ifPresent(pattern ->
+                                        counts.put(pattern.toString(), AdminColumn.SUBSCRIPTIONS.numberIn(row)));
                     }
                     then.accept(counts);
                 });

@@ -2,8 +2,8 @@ package io.corduroy.server.operation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.AdminRequest;
+import io.corduroy.protocol.AdminVerb;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -17,8 +17,7 @@ class PartitionedRowsTest {
                 .isEqualTo(known);
         assertThat(PartitionedRows.merge(List.of(known, Map.of("idle-ms", "500", "last-used", ""))))
                 .isEqualTo(Map.of("idle-ms", "500", "last-used", ""));
-        assertThat(PartitionedRows.merge(List.of(known, Map.of())))
-                .isEqualTo(Map.of("idle-ms", "", "last-used", ""));
+        assertThat(PartitionedRows.merge(List.of(known, Map.of()))).isEqualTo(Map.of("idle-ms", "", "last-used", ""));
     }
 
     @Test
@@ -80,8 +79,10 @@ class PartitionedRowsTest {
 
     @Test
     void theBytesAreUnknownIfAQueuePartitionHasNotCountedThem() {
-        assertThat(PartitionedRows.merge(List.of(Map.of("bytes", "5"), Map.of("bytes", "7")))).containsEntry("bytes", "12");
-        assertThat(PartitionedRows.merge(List.of(Map.of("bytes", "5"), Map.of("bytes", "")))).containsEntry("bytes", "");
+        assertThat(PartitionedRows.merge(List.of(Map.of("bytes", "5"), Map.of("bytes", "7"))))
+                .containsEntry("bytes", "12");
+        assertThat(PartitionedRows.merge(List.of(Map.of("bytes", "5"), Map.of("bytes", ""))))
+                .containsEntry("bytes", "");
     }
 
     @Test
@@ -92,7 +93,8 @@ class PartitionedRowsTest {
                 Map.of("connection", "c", "partition", "1", "user", "ann", "in-flight", "2", "consumer", "1,2"),
                 Map.of("connection", "c", "partition", "3", "user", "ann", "in-flight", "3", "consumer", "2"));
 
-        assertThat(ListRows.merge(new AdminRequest(AdminVerb.CONNECTION_LIST, Map.of()), parts).get(0))
+        assertThat(ListRows.merge(new AdminRequest(AdminVerb.CONNECTION_LIST, Map.of()), parts)
+                        .get(0))
                 .containsEntry("node", "1,2")
                 .containsEntry("partition", "1,3")
                 .containsEntry("peer", "host:1")

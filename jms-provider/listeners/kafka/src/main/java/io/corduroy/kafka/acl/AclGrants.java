@@ -23,9 +23,7 @@ final class AclGrants {
         for (Map<String, String> row : rows) {
             AclRight.named(AdminColumn.RULE.textIn(row))
                     .ifPresent(right -> Grantee.ofRule(
-                                    right.type,
-                                    AdminColumn.PRINCIPAL.textIn(row),
-                                    AdminColumn.RULE_VALUE.textIn(row))
+                                    right.type, AdminColumn.PRINCIPAL.textIn(row), AdminColumn.RULE_VALUE.textIn(row))
                             .ifPresent(grantee -> grants.computeIfAbsent(grantee, any -> EnumSet.noneOf(AclRight.class))
                                     .add(right)));
         }

@@ -90,8 +90,6 @@ record LogDirsHandler(NodeConfig config, Topology topology) implements ApiHandle
                         .toList()));
     }
 
-    
-
     private DescribeLogDirsResult directory() {
         return config.dataDirectory()
                 .map(path -> new DescribeLogDirsResult()
