@@ -203,7 +203,7 @@ public final class AdminRequestHandler {
             case CONNECTION_RATES -> listings.add(user, call, traffic.users(call.request()));
             // The administration service deletes what these list.
             case QUEUE_DELETE_IDLE, TOPIC_DELETE_IDLE, SUBSCRIPTION_DELETE_IDLE ->
-                listings.add(user, call, new IdleCandidates(idle, call.request()));
+                listings.add(user, call, new IdleCandidates(idle, call.request()).list());
             case DESTINATION_APPLY_RULES -> {
                 if (!call.link().isInternal()) {
                     throw misdirected(call.request());

@@ -21,34 +21,13 @@ import java.util.stream.Collectors;
 /** The connections and consumers of one partition, as rows for administrators. */
 record ClientTables(int partition, AttachedClients clients, LongSupplier clockMs) {
 
-    ListQuery.Source<AttachedClient> connections() {
-        return new ListQuery.Source<>() {
-            @Override
-            public void forEach(java.util.function.Consumer<AttachedClient> action) {
-                clients.external().forEach(action);
-            }
-
-            @Override
-            public String name(AttachedClient item) {
-                return "";
-            }
-
-            /** All rows count as one toward the limit, which applies only after the rows of all nodes are merged and searched. */
-            @Override
-            public Object identity(AttachedClient item) {
-                return this;
-            }
-
-            @Override
-            public Optional<Map<String, String>> row(AttachedClient item) {
-                return Optional.of(connection(item));
-            }
-
-            @Override
-            public int parts(AttachedClient item) {
-                return item.consumers.size();
-            }
-        };
+    ListSource<AttachedClient> connections() {
+        return new ListSource<AttachedClient>(
+                        action -> clients.external().forEach(action),
+                        client -> "",
+                        client -> Optional.of(connection(client)))
+                .unlimited()
+                .visiting(client -> client.consumers.size());
     }
 
     Map<String, String> connection(AttachedClient client) {
@@ -91,35 +70,24 @@ record ClientTables(int partition, AttachedClients clients, LongSupplier clockMs
     /** A consumer and what it belongs to. */
     record Listed(AttachedClient client, Consumer consumer, Destination destination) {}
 
-    ListQuery.Source<Listed> consumers(AdminRequest request) {
-        return new ListQuery.Source<>() {
-            @Override
-            public void forEach(java.util.function.Consumer<Listed> action) {
-                for (AttachedClient client : selected(request)) {
-                    for (Consumer consumer : consumersOf(client)) {
-                        Destination destination = consumer.destination();
-                        if (destination != null) {
-                            action.accept(new Listed(client, consumer, destination));
-                        }
-                    }
+    ListSource<Listed> consumers(AdminRequest request) {
+        return new ListSource<Listed>(
+                        action -> forEachConsumer(request, action),
+                        item -> item.destination().name().name(),
+                        item -> Optional.of(
+                                consumer(item.client(), item.consumer(), item.destination(), clockMs.getAsLong())))
+                .countedBy(Listed::consumer);
+    }
+
+    private void forEachConsumer(AdminRequest request, java.util.function.Consumer<Listed> action) {
+        for (AttachedClient client : selected(request)) {
+            for (Consumer consumer : consumersOf(client)) {
+                Destination destination = consumer.destination();
+                if (destination != null) {
+                    action.accept(new Listed(client, consumer, destination));
                 }
             }
-
-            @Override
-            public String name(Listed item) {
-                return item.destination().name().name();
-            }
-
-            @Override
-            public Object identity(Listed item) {
-                return item.consumer();
-            }
-
-            @Override
-            public Optional<Map<String, String>> row(Listed item) {
-                return Optional.of(consumer(item.client(), item.consumer(), item.destination(), clockMs.getAsLong()));
-            }
-        };
+        }
     }
 
     private Map<String, String> consumer(

@@ -344,46 +344,26 @@ final class DestinationVerbs {
         return found;
     }
 
-    ListQuery.Source<Destination> list(AdminCall call) {
+    ListSource<Destination> list(AdminCall call) {
         boolean queues = isOfQueues(call.verb());
-        return new ListQuery.Source<>() {
-            @Override
-            public void forEach(Consumer<Destination> action) {
-                forEachCandidate(call, each -> {
-                    boolean hidden = each.name().isOutbox() && each.waitingCount() == 0;
-                    if (!hidden && each.isQueue() == queues) {
-                        action.accept(each);
-                    }
-                });
+        Consumer<Consumer<Destination>> listed = action -> forEachCandidate(call, each -> {
+            boolean hidden = each.name().isOutbox() && each.waitingCount() == 0;
+            if (!hidden && each.isQueue() == queues) {
+                action.accept(each);
             }
+        });
+        return new ListSource<>(listed, each -> each.name().name(), each -> listRow(call, each))
+                .countedBy(each -> each.name().withQueuePartition(0))
+                .visiting(each -> each.subscriptions().size());
+    }
 
-            @Override
-            public String name(Destination item) {
-                return item.name().name();
-            }
-
-            @Override
-            public Object identity(Destination item) {
-                return item.name().withQueuePartition(0);
-            }
-
-            @Override
-            public Optional<Map<String, String>> row(Destination item) {
-                return item.isDeleted()
-                        ? Optional.empty()
-                        : Optional.of(tables.destination(
-                                call.verb(),
-                                item,
-                                SubscriptionTotals.of(item.subscriptions(), journal.wallClockMs()),
-                                OldestMessageSearch.NONE,
-                                journal.wallClockMs()));
-            }
-
-            @Override
-            public int parts(Destination item) {
-                return item.subscriptions().size();
-            }
-        };
+    private Optional<Map<String, String>> listRow(AdminCall call, Destination destination) {
+        if (destination.isDeleted()) {
+            return Optional.empty();
+        }
+        SubscriptionTotals totals = SubscriptionTotals.of(destination.subscriptions(), journal.wallClockMs());
+        return Optional.of(
+                tables.destination(call.verb(), destination, totals, OldestMessageSearch.NONE, journal.wallClockMs()));
     }
 
     /** A gateway asks for a single name before sends, so that must not visit all destinations. */

@@ -17,12 +17,15 @@ import org.jspecify.annotations.Nullable;
  * Lists what a {@code delete-idle} command could delete. Busy candidates have rows too, because another partition of the same
  * destination may be idle.
  */
-record IdleCandidates(IdleRules rules, AdminRequest request) implements ListQuery.Source<IdleCandidates.Candidate> {
+record IdleCandidates(IdleRules rules, AdminRequest request) {
     /** A destination, or one of its subscriptions. */
     record Candidate(Destination destination, @Nullable Subscription subscription) {}
 
-    @Override
-    public void forEach(Consumer<Candidate> action) {
+    ListSource<Candidate> list() {
+        return new ListSource<Candidate>(this::forEach, IdleCandidates::name, this::row).visiting(item -> parts());
+    }
+
+    private void forEach(Consumer<Candidate> action) {
         if (request.verb() == AdminVerb.SUBSCRIPTION_DELETE_IDLE) {
             Optional<String> topic = request.text(AdminArgument.TOPIC);
             rules.state().subscriptions().forEach(each -> {
@@ -43,15 +46,13 @@ record IdleCandidates(IdleRules rules, AdminRequest request) implements ListQuer
         }
     }
 
-    @Override
-    public String name(Candidate item) {
+    private static String name(Candidate item) {
         return item.subscription == null
                 ? item.destination.name().name()
                 : item.subscription.spec().name();
     }
 
-    @Override
-    public Optional<Map<String, String>> row(Candidate item) {
+    private Optional<Map<String, String>> row(Candidate item) {
         return item.subscription == null ? rowOf(item.destination) : rowOf(item.subscription);
     }
 
@@ -82,8 +83,7 @@ record IdleCandidates(IdleRules rules, AdminRequest request) implements ListQuer
     }
 
     /** A transaction may have many sends, so each row gets a step of its own while any is open. */
-    @Override
-    public int parts(Candidate item) {
+    private int parts() {
         return rules.clients().all().size()
                 + ListQuery.PARTS_PER_STEP
                         * Math.min(1, rules.state().transactions().size());

@@ -160,29 +160,16 @@ final class LayoutChanges {
     }
 
     /** The same for all topics. */
-    ListQuery.Source<Destination> all(boolean held) {
-        return new ListQuery.Source<>() {
-            @Override
-            public void forEach(Consumer<Destination> action) {
-                state.destinations().forEach(each -> {
-                    if (!each.isQueue()) {
-                        action.accept(each);
-                    }
-                });
+    ListSource<Destination> all(boolean held) {
+        Consumer<Consumer<Destination>> topics = action -> state.destinations().forEach(each -> {
+            if (!each.isQueue()) {
+                action.accept(each);
             }
-
-            @Override
-            public String name(Destination item) {
-                return item.name().name();
-            }
-
-            @Override
-            public Optional<Map<String, String>> row(Destination item) {
-                return !item.isDeleted() && isListed(item, held)
-                        ? Optional.of(LayoutChanges.this.row(item))
-                        : Optional.empty();
-            }
-        };
+        });
+        return new ListSource<>(
+                topics,
+                topic -> topic.name().name(),
+                topic -> !topic.isDeleted() && isListed(topic, held) ? Optional.of(row(topic)) : Optional.empty());
     }
 
     /** Of the stream partitions that were created with the same layout, the last one stands for all. */

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
@@ -22,12 +21,12 @@ final class ListQuery<T> implements IncrementalTasks.SteppedTask {
     private static final int COMPARISON_WORK = 64;
     private static final int ROW_WORK = 1_024;
 
-    /** A row with this many {@link Source#parts} ends its step. */
+    /** A row with this many {@link ListSource#parts} ends its step. */
     static final int PARTS_PER_STEP = Threshold.LIST_WORK_PER_STEP.standard() / ITEM_WORK;
 
     private final int stepWork;
     private final AdminCall call;
-    private final Source<T> source;
+    private final ListSource<T> source;
     private final NamePattern pattern;
     private final Predicate<T> withinLimit;
     private final List<T> items = new ArrayList<>();
@@ -38,45 +37,14 @@ final class ListQuery<T> implements IncrementalTasks.SteppedTask {
 
     private record Match(String group, int rank, String name, int index) {}
 
-    /** The items of one kind of list. */
-    interface Source<T> {
-        /** Offers the candidates. This cannot be interrupted, so it does little for each. */
-        void forEach(Consumer<T> action);
-
-        /** What the pattern applies to. */
-        String name(T item);
-
-        /** Rows are sorted by group, rank and name, and then stay in the order in which they are offered. */
-        default String group(T item) {
-            return "";
-        }
-
-        default int rank(T item) {
-            return 0;
-        }
-
-        /** Items with equal identities count as one toward the limit. */
-        default Object identity(T item) {
-            return item;
-        }
-
-        /** Empty if the item is gone. */
-        Optional<Map<String, String>> row(T item);
-
-        /** How many subscriptions or consumers {@link #row} visits. */
-        default int parts(T item) {
-            return 0;
-        }
-    }
-
-    ListQuery(AdminCall call, Source<T> source, int stepWork) {
+    ListQuery(AdminCall call, ListSource<T> source, int stepWork) {
         this.stepWork = stepWork;
         this.call = call;
         this.source = source;
         this.pattern = call.pattern();
-        this.withinLimit = call.withinLimit(source::identity);
+        this.withinLimit = call.withinLimit(source.identity);
         this.table = call.pages().newTable();
-        source.forEach(items::add);
+        source.items.accept(items::add);
     }
 
     /** Returns whether more steps are needed; otherwise the response is sent. */
@@ -85,10 +53,10 @@ final class ListQuery<T> implements IncrementalTasks.SteppedTask {
         work = 0;
         for (; next < items.size() && work < stepWork; next++) {
             T item = items.get(next);
-            String name = source.name(item);
+            String name = source.name.apply(item);
             work += ITEM_WORK + 2L * name.length();
             if (pattern.matches(name)) {
-                matches.add(new Match(source.group(item), source.rank(item), name, next));
+                matches.add(new Match(source.group.apply(item), source.rank.applyAsInt(item), name, next));
             }
         }
         while (!matches.isEmpty() && work < stepWork) {
@@ -112,9 +80,9 @@ final class ListQuery<T> implements IncrementalTasks.SteppedTask {
 
     private void addRow(T item) {
         work += ROW_WORK
-                + (long) ITEM_WORK * source.parts(item)
+                + (long) ITEM_WORK * source.parts.applyAsInt(item)
                 + (long) ITEM_WORK * call.viewer().patternsToSee();
-        Optional<Map<String, String>> row = source.row(item).filter(call::isVisible);
+        Optional<Map<String, String>> row = source.row.apply(item).filter(call::isVisible);
         if (row.isEmpty()) {
             return;
         }

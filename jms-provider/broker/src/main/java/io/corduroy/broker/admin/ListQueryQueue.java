@@ -16,7 +16,7 @@ final class ListQueryQueue implements IncrementalTasks.SteppedTask {
         this.chores = chores;
     }
 
-    <T> void add(String user, AdminCall call, ListQuery.Source<T> source) {
+    <T> void add(String user, AdminCall call, ListSource<T> source) {
         add(user, () -> new ListQuery<>(call, source, stepWork));
     }
 

@@ -18,7 +18,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -186,32 +185,20 @@ public final class RuleDifferences {
     }
 
     /** A row for each destination that differs, in the form of {@link RuleRows}. */
-    ListQuery.Source<Destination> list() {
-        return new ListQuery.Source<>() {
-            @Override
-            public void forEach(Consumer<Destination> action) {
-                context.state().destinations().forEach(action);
-            }
+    ListSource<Destination> list() {
+        return new ListSource<Destination>(
+                        action -> context.state().destinations().forEach(action),
+                        each -> each.name().name(),
+                        this::listRow)
+                .visiting(each -> PARTS);
+    }
 
-            @Override
-            public String name(Destination item) {
-                return item.name().name();
-            }
-
-            @Override
-            public int parts(Destination item) {
-                return PARTS;
-            }
-
-            @Override
-            public Optional<Map<String, String>> row(Destination item) {
-                if (item.isDeleted() || !followsRules(item)) {
-                    return Optional.empty();
-                }
-                List<RuleRows.Difference> differences = differencesOf(item);
-                return differences.isEmpty() ? Optional.empty() : Optional.of(RuleRows.pack(item.name(), differences));
-            }
-        };
+    private Optional<Map<String, String>> listRow(Destination destination) {
+        if (destination.isDeleted() || !followsRules(destination)) {
+            return Optional.empty();
+        }
+        List<RuleRows.Difference> differences = differencesOf(destination);
+        return differences.isEmpty() ? Optional.empty() : Optional.of(RuleRows.pack(destination.name(), differences));
     }
 
     private List<RuleRows.Difference> differencesOf(Destination destination) {

@@ -17,35 +17,20 @@ import io.corduroy.protocol.stream.Streams;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /** The offsets of a stream partition, and the lag of its subscriptions. */
 record StreamTables(StreamReads reads) {
 
     /** The rows of {@link AdminVerb#STREAM_LAG}, oldest subscription first. */
-    ListQuery.Source<Subscription> lags(Destination stream) throws InvalidArgumentException {
+    ListSource<Subscription> lags(Destination stream) throws InvalidArgumentException {
         requireStream(stream);
-        return new ListQuery.Source<>() {
-            @Override
-            public void forEach(Consumer<Subscription> action) {
-                stream.subscriptions().stream().filter(Subscription::isDurable).forEach(action);
-            }
-
-            @Override
-            public String name(Subscription item) {
-                return item.spec().name();
-            }
-
-            @Override
-            public int rank(Subscription item) {
-                return item.id();
-            }
-
-            @Override
-            public Optional<Map<String, String>> row(Subscription item) {
-                return item.isDeleted() ? Optional.empty() : Optional.of(lag(item));
-            }
-        };
+        return new ListSource<Subscription>(
+                        action -> stream.subscriptions().stream()
+                                .filter(Subscription::isDurable)
+                                .forEach(action),
+                        each -> each.spec().name(),
+                        each -> each.isDeleted() ? Optional.empty() : Optional.of(lag(each)))
+                .rankedBy(Subscription::id);
     }
 
     private static void requireStream(Destination stream) throws InvalidArgumentException {

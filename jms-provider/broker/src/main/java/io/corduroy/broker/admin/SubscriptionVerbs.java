@@ -13,6 +13,7 @@ import io.corduroy.broker.stream.StreamSelectors;
 import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminRequest;
+import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.SubscriptionSpec;
@@ -46,45 +47,27 @@ final class SubscriptionVerbs {
         this.destinations = destinations;
     }
 
-    ListQuery.Source<Subscription> list(AdminCall call) {
-        return new ListQuery.Source<>() {
-            @Override
-            public void forEach(Consumer<Subscription> action) {
-                String topic = call.request().text(AdminArgument.TOPIC).orElse("");
-                forEachCandidate(call, each -> {
-                    if (isListed(each, topic, call.address())) {
-                        action.accept(each);
-                    }
-                });
+    ListSource<Subscription> list(AdminCall call) {
+        String topic = call.request().text(AdminArgument.TOPIC).orElse("");
+        Consumer<Consumer<Subscription>> listed = action -> forEachCandidate(call, each -> {
+            if (isListed(each, topic, call.address())) {
+                action.accept(each);
             }
+        });
+        return new ListSource<>(listed, each -> each.spec().name(), each -> listRow(call, each))
+                .groupedBy(each -> each.destination().name().name())
+                .countedBy(each -> each.spec().name().isEmpty() ? each : each.spec());
+    }
 
-            @Override
-            public String name(Subscription item) {
-                return item.spec().name();
-            }
-
-            @Override
-            public String group(Subscription item) {
-                return item.destination().name().name();
-            }
-
-            @Override
-            public Object identity(Subscription item) {
-                return name(item).isEmpty() ? item : item.spec();
-            }
-
-            @Override
-            public Optional<Map<String, String>> row(Subscription item) {
-                if (item.isDeleted()) {
-                    return Optional.empty();
-                }
-                return Optional.of(
-                        call.address().given() && call.link().isInternal()
-                                ? tables.subscriptionToCopy(item, journal.wallClockMs())
-                                : tables.subscription(
-                                        call.verb(), item, OldestMessageSearch.NONE, journal.wallClockMs()));
-            }
-        };
+    private Optional<Map<String, String>> listRow(AdminCall call, Subscription subscription) {
+        if (subscription.isDeleted()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                call.address().given() && call.link().isInternal()
+                        ? tables.subscriptionToCopy(subscription, journal.wallClockMs())
+                        : tables.subscription(
+                                call.verb(), subscription, OldestMessageSearch.NONE, journal.wallClockMs()));
     }
 
     /** A gateway asks for a single name before sends, so that must not visit all subscriptions. */
@@ -97,41 +80,27 @@ final class SubscriptionVerbs {
         }
     }
 
-    ListQuery.Source<Subscription> bindings(AdminRequest request) {
+    ListSource<Subscription> bindings(AdminRequest request) {
         Optional<String> topic = request.text(AdminArgument.TOPIC);
         Optional<String> queue = request.text(AdminArgument.QUEUE);
-        return new ListQuery.Source<>() {
-            @Override
-            public void forEach(Consumer<Subscription> action) {
-                state.subscriptions()
-                        .forEach(each -> each.binding()
-                                .filter(binding -> topic.map(binding.topic()::equals)
-                                                .orElse(true)
-                                        && queue.map(binding.queue()::equals).orElse(true))
-                                .ifPresent(binding -> action.accept(each)));
-            }
+        Consumer<Consumer<Subscription>> listed = action -> state.subscriptions()
+                .forEach(each -> each.binding()
+                        .filter(binding -> topic.map(binding.topic()::equals).orElse(true))
+                        .filter(binding -> queue.map(binding.queue()::equals).orElse(true))
+                        .ifPresent(binding -> action.accept(each)));
+        return new ListSource<>(listed, each -> each.spec().name(), SubscriptionVerbs::bindingRow)
+                .countedBy(Subscription::spec);
+    }
 
-            @Override
-            public String name(Subscription item) {
-                return item.spec().name();
-            }
-
-            @Override
-            public Object identity(Subscription item) {
-                return item.spec();
-            }
-
-            @Override
-            public Optional<Map<String, String>> row(Subscription item) {
-                return item.binding()
-                        .filter(any -> !item.isDeleted())
-                        .map(binding -> new Row(request.verb())
-                                .set(AdminColumn.TOPIC, binding.topic())
-                                .set(AdminColumn.QUEUE, binding.queue())
-                                .set(AdminColumn.SELECTOR, item.selectorText())
-                                .set(AdminColumn.MESSAGES, item.depth()));
-            }
-        };
+    private static Optional<Map<String, String>> bindingRow(Subscription subscription) {
+        return subscription
+                .binding()
+                .filter(any -> !subscription.isDeleted())
+                .map(binding -> new Row(AdminVerb.TOPIC_BINDINGS)
+                        .set(AdminColumn.TOPIC, binding.topic())
+                        .set(AdminColumn.QUEUE, binding.queue())
+                        .set(AdminColumn.SELECTOR, subscription.selectorText())
+                        .set(AdminColumn.MESSAGES, subscription.depth()));
     }
 
     private static boolean isListed(Subscription subscription, String topic, QueuePartitionAddress address) {

@@ -38,36 +38,18 @@ record TrafficTables(PartitionState state, Journal journal, AttachedClients clie
         }
     }
 
-    ListQuery.Source<Producer> producers(AdminRequest request) {
-        return new ListQuery.Source<>() {
-            @Override
-            public void forEach(Consumer<Producer> action) {
-                forEachSender(
-                        request,
-                        sender -> sender.traffic().targets.forEach(target -> {
-                            Destination destination = state.destination(target.destinationId());
-                            if (destination != null) {
-                                action.accept(new Producer(sender, destination, target.sent()));
-                            }
-                        }));
-            }
-
-            @Override
-            public String name(Producer item) {
-                return item.destination().name().name();
-            }
-
-            /** All rows count as one toward the limit, which applies only to the merged rows. */
-            @Override
-            public Object identity(Producer item) {
-                return this;
-            }
-
-            @Override
-            public Optional<Map<String, String>> row(Producer item) {
-                return Optional.of(producer(item));
-            }
-        };
+    ListSource<Producer> producers(AdminRequest request) {
+        Consumer<Consumer<Producer>> producers = action -> forEachSender(
+                request,
+                sender -> sender.traffic().targets.forEach(target -> {
+                    Destination destination = state.destination(target.destinationId());
+                    if (destination != null) {
+                        action.accept(new Producer(sender, destination, target.sent()));
+                    }
+                }));
+        return new ListSource<>(
+                        producers, each -> each.destination().name().name(), each -> Optional.of(producer(each)))
+                .unlimited();
     }
 
     private Map<String, String> producer(Producer producer) {
@@ -95,30 +77,15 @@ record TrafficTables(PartitionState state, Journal journal, AttachedClients clie
     }
 
     /** A row per sender; those of a user are merged later. */
-    ListQuery.Source<Sender> users(AdminRequest request) {
-        return new ListQuery.Source<>() {
-            @Override
-            public void forEach(Consumer<Sender> action) {
-                forEachSender(request, action);
-            }
+    ListSource<Sender> users(AdminRequest request) {
+        return new ListSource<Sender>(action -> forEachSender(request, action), Sender::user, this::rates)
+                .countedBy(Sender::user);
+    }
 
-            @Override
-            public String name(Sender item) {
-                return item.user();
-            }
-
-            @Override
-            public Object identity(Sender item) {
-                return item.user();
-            }
-
-            @Override
-            public Optional<Map<String, String>> row(Sender item) {
-                Row row = new Row(AdminVerb.CONNECTION_RATES).set(AdminColumn.USER, item.user());
-                setTraffic(row, item.traffic(), journal.nowMs());
-                return Optional.of(row);
-            }
-        };
+    private Optional<Map<String, String>> rates(Sender sender) {
+        Row row = new Row(AdminVerb.CONNECTION_RATES).set(AdminColumn.USER, sender.user());
+        setTraffic(row, sender.traffic(), journal.nowMs());
+        return Optional.of(row);
     }
 
     static void setTraffic(Row row, ClientTraffic traffic, long nowMs) {

@@ -62,35 +62,21 @@ public final class TransactionTable {
         Optional<Map<String, String>> row();
     }
 
-    ListQuery.Source<Listed> all(LongSupplier wallClockMs) {
-        return new ListQuery.Source<>() {
-            @Override
-            public void forEach(Consumer<Listed> action) {
-                state.transactions().forEach(each -> action.accept(() -> rowIfOpen(each, wallClockMs.getAsLong())));
-                state.preparations()
-                        .decisions()
-                        .forEach(each -> action.accept(() -> Optional.of(TransactionTable.this.row(each))));
-                state.preparations()
-                        .branches()
-                        .forEachHeuristic(each -> action.accept(
-                                () -> rows(AdminVerb.TRANSACTION_LIST, each.branch(), each.state()).stream()
-                                        .findFirst()));
-                state.transactionalIds()
-                        .unfinished()
-                        .forEach(each -> action.accept(
-                                () -> Optional.of(TransactionTable.this.row(each, wallClockMs.getAsLong()))));
-            }
+    ListSource<Listed> all(LongSupplier wallClockMs) {
+        return new ListSource<>(action -> forEach(wallClockMs, action), each -> "", Listed::row);
+    }
 
-            @Override
-            public String name(Listed item) {
-                return "";
-            }
-
-            @Override
-            public Optional<Map<String, String>> row(Listed item) {
-                return item.row();
-            }
-        };
+    private void forEach(LongSupplier wallClockMs, Consumer<Listed> action) {
+        state.transactions().forEach(each -> action.accept(() -> rowIfOpen(each, wallClockMs.getAsLong())));
+        state.preparations().decisions().forEach(each -> action.accept(() -> Optional.of(row(each))));
+        state.preparations()
+                .branches()
+                .forEachHeuristic(each ->
+                        action.accept(() -> rows(AdminVerb.TRANSACTION_LIST, each.branch(), each.state()).stream()
+                                .findFirst()));
+        state.transactionalIds()
+                .unfinished()
+                .forEach(each -> action.accept(() -> Optional.of(row(each, wallClockMs.getAsLong()))));
     }
 
     private Optional<Map<String, String>> rowIfOpen(Transaction transaction, long wallClockMs) {
