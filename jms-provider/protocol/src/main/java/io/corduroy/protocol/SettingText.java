@@ -30,18 +30,21 @@ public final class SettingText {
         return parse(text, SettingText::bytesOf);
     }
 
-    static OptionalLong parseStoredDurationMs(String text) {
+    /** Parses a duration as a destination stores it; empty if it is invalid. */
+    public static OptionalLong parseStoredDurationMs(String text) {
         return STORED_DURATION.matcher(text).matches()
                 ? parseDurationMs(text.toLowerCase(Locale.ROOT))
                 : OptionalLong.empty();
     }
 
-    static OptionalLong parseStoredSizeBytes(String text) {
+    /** Parses a size as a destination stores it; empty if it is invalid. */
+    public static OptionalLong parseStoredSizeBytes(String text) {
         String size = text.endsWith("B") && !text.endsWith("iB") ? text.substring(0, text.length() - 1) : text;
         return STORED_SIZE.matcher(size).matches() ? parseSizeBytes(size) : OptionalLong.empty();
     }
 
-    static OptionalLong parseNumber(String text) {
+    /** Parses a whole number; empty if it is invalid. */
+    public static OptionalLong parseNumber(String text) {
         return STORED_NUMBER.matcher(text).matches()
                 ? OptionalLong.of(Long.parseLong(text.strip()))
                 : OptionalLong.empty();
