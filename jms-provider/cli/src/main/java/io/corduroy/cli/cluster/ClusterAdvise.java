@@ -79,14 +79,7 @@ final class ClusterAdvise extends Action.OnServer {
     }
 
     private static LoadSample sample(AdminConnection connection) throws JMSException {
-        LoadSample sample =
-                new LoadSample(TimeUnit.NANOSECONDS.toMillis(System.nanoTime()), ask(connection, AdminVerb.NODE_STAT));
-        if (!sample.hasBusyTimes()) {
-            throw new CommandFailure(
-                    ExitCode.FAILED,
-                    "a node does not report how busy its event loops and disk are; upgrade all nodes to 0.6.0 or later");
-        }
-        return sample;
+        return new LoadSample(TimeUnit.NANOSECONDS.toMillis(System.nanoTime()), ask(connection, AdminVerb.NODE_STAT));
     }
 
     private static ScalingAdvisor advisor(

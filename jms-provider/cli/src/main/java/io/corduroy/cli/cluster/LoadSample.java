@@ -21,11 +21,7 @@ public record LoadSample(long atMs, List<Map<String, String>> logs) {
                 .toList();
     }
 
-    /** A leader of release 0.5.0 or older has none. */
-    boolean hasBusyTimes() {
-        return logs.stream()
-                .noneMatch(row -> AdminColumn.LOOP_BUSY_MS.textIn(row).isEmpty());
-    }
+    
 
     /** Counters start again at an election or restart. */
     boolean continues(LoadSample earlier) {

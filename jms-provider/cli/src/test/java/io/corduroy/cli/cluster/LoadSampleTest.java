@@ -42,12 +42,7 @@ class LoadSampleTest {
                 .isFalse();
     }
 
-    @Test
-    void noticesOneLeaderOfAnOlderRelease() {
-        assertThat(first.hasBusyTimes()).isTrue();
-        assertThat(new LoadSample(0, List.of(log(7, 0, "a:0"), Map.of("partition", "2"))).hasBusyTimes())
-                .isFalse();
-    }
+    
 
     @Test
     void sumsProducersAndDividesPartitionedDestinations() {
