@@ -58,6 +58,8 @@ final class PublicApiTest {
         classes.forEach(each -> each.getMethods()
                 .removeIf(method ->
                         method.getParameters().stream().anyMatch(taken -> PromisedTypes.isInternal(taken.getType()))));
+        // Only the resource adapter could use the internal type that this returned.
+        classes.forEach(each -> each.getMethods().removeIf(method -> method.getName().equals("shareEmbedded")));
         // The manual shows only the constants of AdminVerb.
         classes.stream()
                 .filter(each -> each.getFullyQualifiedName().equals("io.corduroy.protocol.AdminVerb"))
