@@ -36,7 +36,7 @@ record AdminCall(
     }
 
     ReplayResponse response() {
-        return new ReplayResponse(verb(), this::respond, this::fail);
+        return new ReplayResponse(this::respond, this::fail);
     }
 
     boolean isVisible(Map<String, String> row) {
@@ -65,12 +65,8 @@ record AdminCall(
         Set<Object> seen = new HashSet<>();
         return each -> {
             seen.add(identity.apply(each));
-            return seen.size() <= limit();
+            return seen.size() <= request.limit();
         };
-    }
-
-    long limit() {
-        return request.count(AdminArgument.LIMIT).orElse(Long.MAX_VALUE);
     }
 
     NamePattern pattern() {

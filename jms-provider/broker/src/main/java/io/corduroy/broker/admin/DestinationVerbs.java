@@ -30,6 +30,7 @@ import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.InvalidArgumentException;
 import io.corduroy.protocol.QueueLayout;
 import io.corduroy.protocol.SettingTable;
+import io.corduroy.protocol.VerbSpec;
 import io.corduroy.protocol.routing.TopicPattern;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -307,12 +308,12 @@ final class DestinationVerbs {
     }
 
     private static boolean isOfQueues(AdminVerb verb) {
-        return verb.isOfOneQueue() || verb == AdminVerb.QUEUE_LIST;
+        return VerbSpec.of(verb).isOfOneQueue() || verb == AdminVerb.QUEUE_LIST;
     }
 
     /** The queue or stream partition that a request addresses. */
     static DestinationName queuePartitionOf(AdminCall call) {
-        return nameIn(call, call.verb().destinationArgument().orElse(AdminArgument.NAME));
+        return nameIn(call, call.request().spec().destinationArgument().orElse(AdminArgument.NAME));
     }
 
     private static DestinationName nameIn(AdminCall call, AdminArgument argument) {
@@ -323,7 +324,7 @@ final class DestinationVerbs {
     }
 
     private static boolean isAddressed(AdminCall call, AdminArgument argument) {
-        return call.verb().destinationArgument().equals(Optional.of(argument));
+        return call.request().spec().destinationArgument().equals(Optional.of(argument));
     }
 
     /** The queue or topic that an argument names: the temporary one only if there is no other. */
@@ -344,46 +345,26 @@ final class DestinationVerbs {
         return found;
     }
 
-    ListQuery.Source<Destination> list(AdminCall call) {
+    ListSource<Destination> list(AdminCall call) {
         boolean queues = isOfQueues(call.verb());
-        return new ListQuery.Source<>() {
-            @Override
-            public void forEach(Consumer<Destination> action) {
-                forEachCandidate(call, each -> {
-                    boolean hidden = each.name().isOutbox() && each.waitingCount() == 0;
-                    if (!hidden && each.isQueue() == queues) {
-                        action.accept(each);
-                    }
-                });
+        Consumer<Consumer<Destination>> listed = action -> forEachCandidate(call, each -> {
+            boolean hidden = each.name().isOutbox() && each.waitingCount() == 0;
+            if (!hidden && each.isQueue() == queues) {
+                action.accept(each);
             }
+        });
+        return new ListSource<>(listed, each -> each.name().name(), each -> listRow(call, each))
+                .countedBy(each -> each.name().withQueuePartition(0))
+                .visiting(each -> each.subscriptions().size());
+    }
 
-            @Override
-            public String name(Destination item) {
-                return item.name().name();
-            }
-
-            @Override
-            public Object identity(Destination item) {
-                return item.name().withQueuePartition(0);
-            }
-
-            @Override
-            public Optional<Map<String, String>> row(Destination item) {
-                return item.isDeleted()
-                        ? Optional.empty()
-                        : Optional.of(tables.destination(
-                                call.verb(),
-                                item,
-                                SubscriptionTotals.of(item.subscriptions(), journal.wallClockMs()),
-                                OldestMessageSearch.NONE,
-                                journal.wallClockMs()));
-            }
-
-            @Override
-            public int parts(Destination item) {
-                return item.subscriptions().size();
-            }
-        };
+    private Optional<Map<String, String>> listRow(AdminCall call, Destination destination) {
+        if (destination.isDeleted()) {
+            return Optional.empty();
+        }
+        SubscriptionTotals totals = SubscriptionTotals.of(destination.subscriptions(), journal.wallClockMs());
+        return Optional.of(
+                tables.destination(call.verb(), destination, totals, OldestMessageSearch.NONE, journal.wallClockMs()));
     }
 
     /** A gateway asks for a single name before sends, so that must not visit all destinations. */

@@ -6,7 +6,7 @@ import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
-import java.util.LinkedHashMap;
+import io.corduroy.protocol.frame.Row;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -17,12 +17,15 @@ import org.jspecify.annotations.Nullable;
  * Lists what a {@code delete-idle} command could delete. Busy candidates have rows too, because another partition of the same
  * destination may be idle.
  */
-record IdleCandidates(IdleRules rules, AdminRequest request) implements ListQuery.Source<IdleCandidates.Candidate> {
+record IdleCandidates(IdleRules rules, AdminRequest request) {
     /** A destination, or one of its subscriptions. */
     record Candidate(Destination destination, @Nullable Subscription subscription) {}
 
-    @Override
-    public void forEach(Consumer<Candidate> action) {
+    ListSource<Candidate> list() {
+        return new ListSource<Candidate>(this::forEach, IdleCandidates::name, this::row).visiting(item -> parts());
+    }
+
+    private void forEach(Consumer<Candidate> action) {
         if (request.verb() == AdminVerb.SUBSCRIPTION_DELETE_IDLE) {
             Optional<String> topic = request.text(AdminArgument.TOPIC);
             rules.state().subscriptions().forEach(each -> {
@@ -43,48 +46,44 @@ record IdleCandidates(IdleRules rules, AdminRequest request) implements ListQuer
         }
     }
 
-    @Override
-    public String name(Candidate item) {
+    private static String name(Candidate item) {
         return item.subscription == null
                 ? item.destination.name().name()
                 : item.subscription.spec().name();
     }
 
-    @Override
-    public Optional<Map<String, String>> row(Candidate item) {
+    private Optional<Map<String, String>> row(Candidate item) {
         return item.subscription == null ? rowOf(item.destination) : rowOf(item.subscription);
     }
 
     private Optional<Map<String, String>> rowOf(Destination item) {
-        Map<AdminColumn, String> cells =
-                cells(rules.idleMs(item), IdleRules.messagesOf(item), () -> rules.obstacle(request, item));
-        cells.put(AdminColumn.NAME, item.name().name());
-        cells.put(AdminColumn.KIND, AdminTables.kind(item.name().kind()));
-        return item.isDeleted() ? Optional.empty() : Optional.of(AdminTables.row(request.verb(), cells));
+        Row row = idleRow(rules.idleMs(item), IdleRules.messagesOf(item), () -> rules.obstacle(request, item));
+        row.set(AdminColumn.NAME, item.name().name());
+        row.set(AdminColumn.KIND, AdminTables.kind(item.name().kind()));
+        return item.isDeleted() ? Optional.empty() : Optional.of(row);
     }
 
     private Optional<Map<String, String>> rowOf(Subscription item) {
-        Map<AdminColumn, String> cells = cells(rules.idleMs(item), item.depth(), () -> rules.obstacle(request, item));
-        cells.put(AdminColumn.TOPIC, item.destination().name().name());
-        cells.put(AdminColumn.SUBSCRIPTION, item.spec().name());
-        cells.put(AdminColumn.CLIENT_ID, item.spec().clientId());
-        cells.put(AdminColumn.KIND, AdminTables.words(item.spec().kind().name()));
-        return item.isDeleted() ? Optional.empty() : Optional.of(AdminTables.row(request.verb(), cells));
+        Row row = idleRow(rules.idleMs(item), item.depth(), () -> rules.obstacle(request, item));
+        row.set(AdminColumn.TOPIC, item.destination().name().name());
+        row.set(AdminColumn.SUBSCRIPTION, item.spec().name());
+        row.set(AdminColumn.CLIENT_ID, item.spec().clientId());
+        row.set(AdminColumn.KIND, AdminTables.words(item.spec().kind().name()));
+        return item.isDeleted() ? Optional.empty() : Optional.of(row);
     }
 
-    private Map<AdminColumn, String> cells(long idleMs, long messages, Supplier<Optional<String>> obstacle) {
-        Map<AdminColumn, String> cells = new LinkedHashMap<>();
-        cells.put(AdminColumn.IDLE_MS, AdminTables.text(idleMs));
-        cells.put(AdminColumn.MESSAGES, AdminTables.text(messages));
+    private Row idleRow(long idleMs, long messages, Supplier<Optional<String>> obstacle) {
+        Row row = new Row(request.verb());
+        row.set(AdminColumn.IDLE_MS, idleMs);
+        row.set(AdminColumn.MESSAGES, messages);
         if (idleMs >= request.durationMs(AdminArgument.IDLE).orElseThrow()) {
-            cells.put(AdminColumn.DETAIL, obstacle.get().orElse(""));
+            row.set(AdminColumn.DETAIL, obstacle.get().orElse(""));
         }
-        return cells;
+        return row;
     }
 
     /** A transaction may have many sends, so each row gets a step of its own while any is open. */
-    @Override
-    public int parts(Candidate item) {
+    private int parts() {
         return rules.clients().all().size()
                 + ListQuery.PARTS_PER_STEP
                         * Math.min(1, rules.state().transactions().size());

@@ -5,7 +5,8 @@ import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.storage.MirrorContacts;
 import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminColumn;
-import java.util.LinkedHashMap;
+import io.corduroy.protocol.AdminVerb;
+import io.corduroy.protocol.frame.Row;
 import java.util.List;
 import java.util.Map;
 
@@ -21,12 +22,11 @@ record MirrorVerbs(int partition, Journal journal, MirrorContacts contacts) {
     }
 
     private static Map<String, String> row(MirrorContacts.Status mirror) {
-        Map<String, String> row = new LinkedHashMap<>();
-        row.put(AdminColumn.MIRROR.key(), mirror.id());
-        row.put(AdminColumn.CUT_AGE_MS.key(), Long.toString(mirror.lagMs()));
-        row.put(AdminColumn.LAST_CONTACT_MS.key(), Long.toString(mirror.silentMs()));
-        row.put(AdminColumn.COPYING.key(), Boolean.toString(mirror.copying()));
-        return row;
+        return new Row(AdminVerb.MIRROR_LIST)
+                .set(AdminColumn.MIRROR, mirror.id())
+                .set(AdminColumn.CUT_AGE_MS, mirror.lagMs())
+                .set(AdminColumn.LAST_CONTACT_MS, mirror.silentMs())
+                .set(AdminColumn.COPYING, mirror.copying());
     }
 
     void forget(AdminCall call) throws RequestRefused {

@@ -11,7 +11,7 @@ import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
-import java.util.LinkedHashMap;
+import io.corduroy.protocol.frame.Row;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The producers of one partition and the rates of its users, as rows that are added to those of the other partitions. */
 record TrafficTables(PartitionState state, Journal journal, AttachedClients clients, ClientTables clientTables) {
-    /** A client has a row for each destination, and each repeats its ID. */
+    /** Long client IDs are cut, because a client has a row for each destination, and each row repeats the ID. */
     private static final int MAX_CLIENT_ID_LENGTH = 200;
 
     /** @param client null for the departed clients of the user */
@@ -38,97 +38,61 @@ record TrafficTables(PartitionState state, Journal journal, AttachedClients clie
         }
     }
 
-    ListQuery.Source<Producer> producers(AdminRequest request) {
-        return new ListQuery.Source<>() {
-            @Override
-            public void forEach(Consumer<Producer> action) {
-                forEachSender(
-                        request,
-                        sender -> sender.traffic().targets.forEach(target -> {
-                            Destination destination = state.destination(target.destinationId());
-                            if (destination != null) {
-                                action.accept(new Producer(sender, destination, target.sent()));
-                            }
-                        }));
-            }
-
-            @Override
-            public String name(Producer item) {
-                return item.destination().name().name();
-            }
-
-            /** All count as one: the limit applies to the merged rows. */
-            @Override
-            public Object identity(Producer item) {
-                return this;
-            }
-
-            @Override
-            public Optional<Map<String, String>> row(Producer item) {
-                return Optional.of(producer(item));
-            }
-        };
+    ListSource<Producer> producers(AdminRequest request) {
+        Consumer<Consumer<Producer>> producers = action -> forEachSender(
+                request,
+                sender -> sender.traffic().targets.forEach(target -> {
+                    Destination destination = state.destination(target.destinationId());
+                    if (destination != null) {
+                        action.accept(new Producer(sender, destination, target.sent()));
+                    }
+                }));
+        return new ListSource<>(
+                        producers, each -> each.destination().name().name(), each -> Optional.of(producer(each)))
+                .unlimited();
     }
 
     private Map<String, String> producer(Producer producer) {
         AttachedClient client = producer.sender().client();
-        Map<AdminColumn, String> cells = new LinkedHashMap<>();
-        cells.put(AdminColumn.NAME, producer.destination().name().name());
-        cells.put(
-                AdminColumn.KIND, AdminTables.kind(producer.destination().name().kind()));
-        cells.put(AdminColumn.USER, producer.sender().user());
-        cells.put(AdminColumn.STATUS, client == null ? "closed" : client.connected ? "connected" : "reconnecting");
+        Row row = new Row(AdminVerb.PRODUCER_LIST);
+        row.set(AdminColumn.NAME, producer.destination().name().name());
+        row.set(AdminColumn.KIND, AdminTables.kind(producer.destination().name().kind()));
+        row.set(AdminColumn.USER, producer.sender().user());
+        row.set(AdminColumn.STATUS, client == null ? "closed" : client.connected ? "connected" : "reconnecting");
         if (client != null) {
-            cells.put(AdminColumn.CONNECTION, client.instance.toString());
+            row.set(AdminColumn.CONNECTION, client.instance.toString());
             String id = client.info.clientId();
-            cells.put(
+            row.set(
                     AdminColumn.CLIENT_ID,
                     id.length() > MAX_CLIENT_ID_LENGTH
                             ? id.substring(0, id.offsetByCodePoints(0, MAX_CLIENT_ID_LENGTH / 2)) + "..."
                             : id);
         }
-        cells.put(AdminColumn.SENT, AdminTables.text(producer.sent().total()));
-        cells.put(AdminColumn.SEND_RATE, rate(producer.sent(), journal.nowMs()));
-        cells.put(
+        row.set(AdminColumn.SENT, producer.sent().total());
+        row.set(AdminColumn.SEND_RATE, rate(producer.sent(), journal.nowMs()));
+        row.set(
                 AdminColumn.IDLE_MS,
-                AdminTables.text(Math.max(0, journal.nowMs() - producer.sent().lastMs())));
-        return AdminTables.row(AdminVerb.PRODUCER_LIST, cells);
+                Math.max(0, journal.nowMs() - producer.sent().lastMs()));
+        return row;
     }
 
     /** A row per sender; those of a user are merged later. */
-    ListQuery.Source<Sender> users(AdminRequest request) {
-        return new ListQuery.Source<>() {
-            @Override
-            public void forEach(Consumer<Sender> action) {
-                forEachSender(request, action);
-            }
-
-            @Override
-            public String name(Sender item) {
-                return item.user();
-            }
-
-            @Override
-            public Object identity(Sender item) {
-                return item.user();
-            }
-
-            @Override
-            public Optional<Map<String, String>> row(Sender item) {
-                Map<AdminColumn, String> cells = cellsOf(item.traffic(), journal.nowMs());
-                cells.put(AdminColumn.USER, item.user());
-                return Optional.of(AdminTables.row(AdminVerb.CONNECTION_RATES, cells));
-            }
-        };
+    ListSource<Sender> users(AdminRequest request) {
+        return new ListSource<Sender>(action -> forEachSender(request, action), Sender::user, this::rates)
+                .countedBy(Sender::user);
     }
 
-    static Map<AdminColumn, String> cellsOf(ClientTraffic traffic, long nowMs) {
-        Map<AdminColumn, String> cells = new LinkedHashMap<>();
-        cells.put(AdminColumn.SENT, AdminTables.text(traffic.sent.total()));
-        cells.put(AdminColumn.ACKNOWLEDGED, AdminTables.text(traffic.acknowledged.total()));
-        cells.put(AdminColumn.SEND_RATE, rate(traffic.sent, nowMs));
-        cells.put(AdminColumn.ACK_RATE, rate(traffic.acknowledged, nowMs));
-        return cells;
+    private Optional<Map<String, String>> rates(Sender sender) {
+        Row row = new Row(AdminVerb.CONNECTION_RATES).set(AdminColumn.USER, sender.user());
+        setTraffic(row, sender.traffic(), journal.nowMs());
+        return Optional.of(row);
+    }
+
+    static void setTraffic(Row row, ClientTraffic traffic, long nowMs) {
+        row.set(AdminColumn.SENT, traffic.sent.total());
+        row.set(AdminColumn.ACKNOWLEDGED, traffic.acknowledged.total());
+        row.set(AdminColumn.SEND_RATE, rate(traffic.sent, nowMs));
+        row.set(AdminColumn.ACK_RATE, rate(traffic.acknowledged, nowMs));
     }
 
     private static String rate(RateMeter meter, long nowMs) {

@@ -20,6 +20,7 @@ import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.PartitionSet;
 import io.corduroy.protocol.QueueLayout;
 import io.corduroy.protocol.ReplayPoint;
+import io.corduroy.protocol.frame.Row;
 import io.corduroy.protocol.routing.VirtualQueue;
 import io.corduroy.selector.Selector;
 import io.corduroy.selector.SelectorException;
@@ -298,14 +299,13 @@ final class ReplayRequest {
         if (request.flag(AdminArgument.DRY_RUN)) {
             obstacle().ifPresent(notes::add);
         }
-        response.send(List.of(Map.of(
-                AdminColumn.AFFECTED, Long.toString(count),
-                AdminColumn.SKIPPED,
-                        Long.toString(skipped.values().stream()
-                                .mapToLong(Long::longValue)
-                                .sum()),
-                AdminColumn.TIME, start.timeMs == 0 ? "" : ReplayPoint.textOf(start.timeMs),
-                AdminColumn.DETAIL, String.join("; ", notes))));
+        long skippedCount = skipped.values().stream().mapToLong(Long::longValue).sum();
+        Row row = new Row(request.verb())
+                .set(AdminColumn.AFFECTED, count)
+                .set(AdminColumn.SKIPPED, skippedCount)
+                .set(AdminColumn.TIME, start.timeMs == 0 ? "" : ReplayPoint.textOf(start.timeMs))
+                .set(AdminColumn.DETAIL, String.join("; ", notes));
+        response.rows().accept(List.of(row));
     }
 
     private void fail(ErrorCode code, String text) {

@@ -48,9 +48,7 @@ public final class ReplayService implements LeaderTask {
         }
         requests++;
         start.accept(new ReplayResponse(
-                response.verb(),
-                response.rows().andThen(rows -> requests--),
-                response.failure().andThen((code, text) -> requests--)));
+                response.rows().andThen(rows -> requests--), response.failure().andThen((code, text) -> requests--)));
     }
 
     @Override

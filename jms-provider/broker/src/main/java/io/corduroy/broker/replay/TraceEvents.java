@@ -5,10 +5,11 @@ import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.broker.state.destination.Subscription;
 import io.corduroy.log.RecordBatch;
 import io.corduroy.protocol.AdminColumn;
+import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.ReplayPoint;
+import io.corduroy.protocol.frame.Row;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -27,13 +28,13 @@ final class TraceEvents {
 
     /** A row under construction. */
     static final class Event {
-        private final Map<AdminColumn, String> cells = new LinkedHashMap<>();
+        private final Row row = new Row(AdminVerb.MESSAGE_TRACE);
         private long address = Long.MAX_VALUE;
         private long transaction;
 
         Event at(long recordAddress, long timeMs) {
             address = recordAddress;
-            cells.put(AdminColumn.TIME, ReplayPoint.textOf(timeMs));
+            row.set(AdminColumn.TIME, ReplayPoint.textOf(timeMs));
             return this;
         }
 
@@ -42,14 +43,14 @@ final class TraceEvents {
         }
 
         Event on(@Nullable Destination destination) {
-            cells.put(
+            row.set(
                     AdminColumn.NAME,
                     destination == null ? "(deleted)" : destination.name().name());
             return this;
         }
 
         Event of(Subscription subscription) {
-            cells.put(AdminColumn.SUBSCRIPTION, subscription.spec().name());
+            row.set(AdminColumn.SUBSCRIPTION, subscription.spec().name());
             return on(subscription.destination());
         }
 
@@ -57,7 +58,7 @@ final class TraceEvents {
         Event in(long transactionId) {
             transaction = transactionId;
             if (transactionId != 0) {
-                cells.put(AdminColumn.TRANSACTION, "#" + transactionId);
+                row.set(AdminColumn.TRANSACTION, "#" + transactionId);
             }
             return this;
         }
@@ -79,9 +80,9 @@ final class TraceEvents {
 
     private Event eventOf(String name, String detail) {
         Event event = new Event();
-        event.cells.put(AdminColumn.PARTITION, Integer.toString(partition));
-        event.cells.put(AdminColumn.EVENT, name);
-        event.cells.put(AdminColumn.DETAIL, detail);
+        event.row.set(AdminColumn.PARTITION, partition);
+        event.row.set(AdminColumn.EVENT, name);
+        event.row.set(AdminColumn.DETAIL, detail);
         return event;
     }
 
@@ -92,13 +93,13 @@ final class TraceEvents {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    List<Map<AdminColumn, String>> rows() {
+    List<Map<String, String>> rows() {
         Stream<Event> limit = omitted == 0
                 ? Stream.of()
                 : Stream.of(
                         eventOf("unknown", omitted + " more rows exceed the limit of " + MAX_ROWS + " per partition"));
         return Stream.concat(events.stream().sorted(Comparator.comparingLong(event -> event.address)), limit)
-                .map(event -> event.cells)
+                .<Map<String, String>>map(event -> event.row)
                 .toList();
     }
 }

@@ -6,6 +6,7 @@ import io.corduroy.cli.command.CommandFailure;
 import io.corduroy.cli.command.DurationArgument;
 import io.corduroy.cli.command.ExitCode;
 import io.corduroy.cli.output.OutputOption;
+import io.corduroy.cli.output.TypedCells;
 import io.corduroy.client.AdminConnection;
 import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminVerb;
@@ -78,14 +79,7 @@ final class ClusterAdvise extends Action.OnServer {
     }
 
     private static LoadSample sample(AdminConnection connection) throws JMSException {
-        LoadSample sample =
-                new LoadSample(TimeUnit.NANOSECONDS.toMillis(System.nanoTime()), ask(connection, AdminVerb.NODE_STAT));
-        if (!sample.hasBusyTimes()) {
-            throw new CommandFailure(
-                    ExitCode.FAILED,
-                    "a node does not report how busy its event loops and disk are; upgrade all nodes to 0.6.0 or later");
-        }
-        return sample;
+        return new LoadSample(TimeUnit.NANOSECONDS.toMillis(System.nanoTime()), ask(connection, AdminVerb.NODE_STAT));
     }
 
     private static ScalingAdvisor advisor(
@@ -98,8 +92,8 @@ final class ClusterAdvise extends Action.OnServer {
         List<Map<String, String>> placement =
                 nodes.size() > 1 ? ask(connection, AdminVerb.CLUSTER_PARTITIONS) : List.of();
         List<Integer> available = nodes.stream()
-                .filter(row -> LoadSample.text(row, AdminColumn.PRESENCE).equals("here"))
-                .map(row -> (int) LoadSample.number(row, AdminColumn.NODE))
+                .filter(row -> AdminColumn.PRESENCE.textIn(row).equals("here"))
+                .map(row -> (int) AdminColumn.NODE.numberIn(row))
                 .toList();
         return new ScalingAdvisor(
                 second.since(
@@ -109,7 +103,7 @@ final class ClusterAdvise extends Action.OnServer {
                 available,
                 nodes.stream()
                         .collect(Collectors.toMap(
-                                row -> (int) LoadSample.number(row, AdminColumn.NODE),
+                                row -> (int) AdminColumn.NODE.numberIn(row),
                                 row -> LoadSample.words(row, AdminColumn.PROBLEMS)
                                         .toList())));
     }
@@ -129,15 +123,15 @@ final class ClusterAdvise extends Action.OnServer {
         }
     }
 
-    private Map<String, String> row(Advice advice) {
+    private Map<String, Object> row(Advice advice) {
         LogLoad log = advice.log();
-        Map<String, String> row = new LinkedHashMap<>();
-        row.put("partition", String.valueOf(log.partition()));
-        row.put("node", String.valueOf(log.node()));
-        row.put("send-rate", AdminColumn.formatRate(log.rates().sent()));
-        row.put("ack-rate", AdminColumn.formatRate(log.rates().acknowledged()));
-        row.put("byte-rate", String.valueOf(Math.round(log.rates().bytes())));
-        row.put("fsync-rate", AdminColumn.formatRate(log.rates().fsyncs()));
+        Map<String, Object> row = new LinkedHashMap<>();
+        row.put("partition", log.partition());
+        row.put("node", log.node());
+        row.put("send-rate", rate(log.rates().sent()));
+        row.put("ack-rate", rate(log.rates().acknowledged()));
+        row.put("byte-rate", Math.round(log.rates().bytes()));
+        row.put("fsync-rate", rate(log.rates().fsyncs()));
         row.put("loop-percent", percent(log.busy().loop()));
         row.put("disk-percent", percent(log.busy().disk()));
         row.put("limit", advice.limit().name().toLowerCase(Locale.ROOT).replace('_', '-'));
@@ -154,8 +148,12 @@ final class ClusterAdvise extends Action.OnServer {
         return row;
     }
 
+    private static Object rate(double perSecond) {
+        return TypedCells.number(AdminColumn.formatRate(perSecond));
+    }
+
     /** A flush counts when it ends, so a share can exceed 1. */
-    private static String percent(double share) {
-        return String.valueOf(Math.min(100, Math.round(100 * share)));
+    private static long percent(double share) {
+        return Math.min(100, Math.round(100 * share));
     }
 }

@@ -109,7 +109,7 @@ public final class ClusterCheck {
     }
 
     private static String cell(Map<String, String> row, AdminColumn column) {
-        return Printable.line(row.getOrDefault(column.key(), ""));
+        return Printable.line(column.textIn(row));
     }
 
     private static boolean isSet(CommandSpec command, String option) {
@@ -121,10 +121,8 @@ public final class ClusterCheck {
         if (atRisk.isEmpty()) {
             return;
         }
-        List<String> zones = nodes.stream()
-                .map(row -> row.getOrDefault(AdminColumn.ZONE.key(), ""))
-                .distinct()
-                .toList();
+        List<String> zones =
+                nodes.stream().map(AdminColumn.ZONE::textIn).distinct().toList();
         String remedy =
                 "run \"corduroy cluster rebalance\", with enough nodes to leave every zone less than half of the replicas";
         if (zones.contains("")) {
@@ -154,7 +152,7 @@ public final class ClusterCheck {
 
     private static List<Integer> partitions(List<Map<String, String>> nodes, AdminColumn column) {
         return nodes.stream()
-                .flatMap(row -> Stream.of(row.getOrDefault(column.key(), "").split(" ", -1)))
+                .flatMap(row -> Stream.of(column.textIn(row).split(" ", -1)))
                 .filter(number -> !number.isEmpty())
                 .map(Integer::valueOf)
                 .distinct()

@@ -6,6 +6,7 @@ import io.corduroy.cli.command.CommandFailure;
 import io.corduroy.cli.command.DurationArgument;
 import io.corduroy.cli.command.ExitCode;
 import io.corduroy.cli.output.OutputOption;
+import io.corduroy.cli.output.TypedCells;
 import io.corduroy.server.mirror.MirrorControl;
 import io.corduroy.server.mirror.StoredCut;
 import java.io.IOException;
@@ -50,17 +51,15 @@ final class MirrorStatus extends Action {
         MirrorControl.Report report = directory.isRunning()
                 ? directory.control().report().orElse(new MirrorControl.Report("starting", "", ""))
                 : new MirrorControl.Report("stopped", "", "");
-        Map<String, String> row = new LinkedHashMap<>();
+        Map<String, Object> row = new LinkedHashMap<>();
         row.put("state", report.state());
         row.put(
                 "cut",
                 cut.map(stored -> Instant.ofEpochMilli(stored.timeMs()).toString())
                         .orElse(""));
-        row.put("cut-age-ms", ageMs.map(String::valueOf).orElse(""));
-        row.put(
-                "partitions",
-                cut.map(stored -> String.valueOf(stored.cut().created())).orElse(""));
-        row.put("remaining-bytes", report.remainingBytes());
+        row.put("cut-age-ms", ageMs.isPresent() ? ageMs.get() : "");
+        row.put("partitions", cut.isPresent() ? cut.get().cut().created() : "");
+        row.put("remaining-bytes", TypedCells.number(report.remainingBytes()));
         row.put("problem", report.problem());
         row.put(
                 "mirror",

@@ -3,7 +3,6 @@ package io.corduroy.server.admin;
 import io.corduroy.broker.access.LoginTable;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
-import io.corduroy.client.engine.admin.ListRows;
 import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminRequest;
@@ -11,6 +10,7 @@ import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.server.login.UserDirectory;
 import io.corduroy.server.login.Users;
+import io.corduroy.server.operation.ListRows;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -88,9 +88,8 @@ record ConnectionCommand(
                     .filter(row -> user.isEmpty() || user.get().equals(row.get(AdminColumn.USER.key())))
                     .filter(row -> address.isEmpty() || isFrom(row, address.get()))
                     .toList();
-            List<String> ids = chosen.stream()
-                    .map(row -> row.getOrDefault(AdminColumn.CONNECTION.key(), ""))
-                    .toList();
+            List<String> ids =
+                    chosen.stream().map(AdminColumn.CONNECTION::textIn).toList();
             if (request.flag(AdminArgument.DRY_RUN)) {
                 completion.onDone(chosen);
             } else if (address.isEmpty()) { // first, so that it does not end the connections that replace them
@@ -131,7 +130,7 @@ record ConnectionCommand(
     }
 
     private static boolean isFrom(Map<String, String> row, String address) {
-        String peer = row.getOrDefault(AdminColumn.PEER.key(), "");
+        String peer = AdminColumn.PEER.textIn(row);
         String host = peer.substring(0, Math.max(0, peer.lastIndexOf(':')));
         return peer.equals(address) || host.equals(address) || host.equals("[" + address + "]");
     }

@@ -2,12 +2,12 @@ package io.corduroy.server.admin;
 
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
-import io.corduroy.client.engine.admin.ListRows;
 import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.ErrorCode;
+import io.corduroy.server.operation.ListRows;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -119,7 +119,7 @@ final class IdleDeletion {
         proceed();
     }
 
-    /** The time since the listing is added, so that a use after it counts however long the deletions take. */
+    /** Adds the time since the listing to the required idle time, so that any use after the listing prevents the deletion. */
     private AdminRequest deletionOf(Map<String, String> row) {
         long idleMs = request.durationMs(AdminArgument.IDLE).orElseThrow()
                 + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - listedNs);
@@ -127,16 +127,16 @@ final class IdleDeletion {
         arguments.put(AdminArgument.IF_IDLE.key(), idleMs + "ms");
         arguments.put(AdminArgument.WITH_MESSAGES.key(), String.valueOf(request.flag(AdminArgument.WITH_MESSAGES)));
         if (request.verb() != AdminVerb.SUBSCRIPTION_DELETE_IDLE) {
-            arguments.put(AdminArgument.NAME.key(), row.getOrDefault(AdminColumn.NAME.key(), ""));
+            arguments.put(AdminArgument.NAME.key(), AdminColumn.NAME.textIn(row));
             boolean ofQueue = request.verb() == AdminVerb.QUEUE_DELETE_IDLE;
             return new AdminRequest(ofQueue ? AdminVerb.QUEUE_DELETE : AdminVerb.TOPIC_DELETE, arguments);
         }
         for (AdminColumn column : List.of(AdminColumn.TOPIC, AdminColumn.SUBSCRIPTION, AdminColumn.CLIENT_ID)) {
-            arguments.put(column.key(), row.getOrDefault(column.key(), ""));
+            arguments.put(column.key(), column.textIn(row));
         }
         arguments.put(
                 AdminArgument.SHARED.key(),
-                String.valueOf(row.getOrDefault(AdminColumn.KIND.key(), "").startsWith("shared")));
+                String.valueOf(AdminColumn.KIND.textIn(row).startsWith("shared")));
         return new AdminRequest(AdminVerb.SUBSCRIPTION_DELETE, arguments);
     }
 }

@@ -7,11 +7,10 @@ import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.InvalidArgumentException;
+import io.corduroy.protocol.frame.Row;
 import io.corduroy.server.link.QueryHandlers;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -32,7 +31,7 @@ record LogLevels(NodeQueries queries, Executor worker) implements QueryHandlers.
 
     private static final long DEFAULT_MS = Duration.ofMinutes(15).toMillis();
     private static final long MAX_MS = Duration.ofDays(1).toMillis();
-    private static final String LEVEL = AdminColumn.LOG_LEVEL.key();
+
     private static final String DETAIL = AdminColumn.DETAIL.key();
 
     void run(AdminRequest request, Completion<List<Map<String, String>>> completion) {
@@ -70,16 +69,15 @@ record LogLevels(NodeQueries queries, Executor worker) implements QueryHandlers.
     }
 
     private static Map<String, String> onNode(int node, Map<String, String> cells) {
-        Map<String, String> row = new LinkedHashMap<>();
-        AdminVerb.NODE_LOG_LEVELS.columns().forEach(column -> row.put(column, cells.getOrDefault(column, "")));
-        row.put(AdminColumn.NODE.key(), String.valueOf(node));
-        return row;
+        Row row = new Row(AdminVerb.NODE_LOG_LEVELS);
+        cells.forEach(row::set);
+        return row.set(AdminColumn.NODE, node);
     }
 
     private static void finish(List<Map<String, String>> rows, Completion<List<Map<String, String>>> completion) {
-        if (rows.stream().allMatch(row -> row.getOrDefault(LEVEL, "").isEmpty())) {
-            completion.onFailed(Failure.invalid(
-                    rows.isEmpty() ? "no node is known yet" : rows.get(0).getOrDefault(DETAIL, "")));
+        if (rows.stream().allMatch(row -> AdminColumn.LOG_LEVEL.textIn(row).isEmpty())) {
+            completion.onFailed(
+                    Failure.invalid(rows.isEmpty() ? "no node is known yet" : AdminColumn.DETAIL.textIn(rows.get(0))));
         } else {
             completion.onDone(rows);
         }
@@ -106,7 +104,7 @@ record LogLevels(NodeQueries queries, Executor worker) implements QueryHandlers.
         if (!arguments.containsKey(AdminArgument.LOG_LEVEL.key())) {
             return control.levels();
         }
-        AdminRequest request = AdminVerb.NODE_SET_LOG_LEVEL.parse(arguments);
+        AdminRequest request = AdminRequest.parse(AdminVerb.NODE_SET_LOG_LEVEL, arguments);
         return List.of(control.set(
                 request.text(AdminArgument.LOGGER).orElse(LogControl.ROOT),
                 request.required(AdminArgument.LOG_LEVEL),
@@ -114,15 +112,12 @@ record LogLevels(NodeQueries queries, Executor worker) implements QueryHandlers.
     }
 
     private static Map<String, String> row(LogControl.Level level) {
-        return Map.of(
-                AdminColumn.LOGGER.key(),
-                level.logger(),
-                LEVEL,
-                level.level(),
-                AdminColumn.UNTIL.key(),
-                level.until()
-                        .map(time -> time.truncatedTo(ChronoUnit.SECONDS))
-                        .map(Instant::toString)
-                        .orElse(""));
+        Row row = new Row(AdminVerb.NODE_LOG_LEVELS)
+                .set(AdminColumn.LOGGER, level.logger())
+                .set(AdminColumn.LOG_LEVEL, level.level());
+        level.until()
+                .ifPresent(time -> row.set(
+                        AdminColumn.UNTIL, time.truncatedTo(ChronoUnit.SECONDS).toString()));
+        return row;
     }
 }

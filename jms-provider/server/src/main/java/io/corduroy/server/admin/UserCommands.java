@@ -8,11 +8,13 @@ import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
+import io.corduroy.protocol.frame.Row;
 import io.corduroy.server.login.Account;
 import io.corduroy.server.login.UserChange;
 import io.corduroy.server.login.UserDirectory;
 import io.corduroy.server.login.Users;
 import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,7 +26,7 @@ record UserCommands(
         PolicySource policies, ClusterLogins logins, Optional<UserDirectory> directory, AdminWorker worker) {
     void run(AdminAuthorizer.Caller caller, AdminRequest request, Completion<List<Map<String, String>>> completion) {
         policies.find(
-                request.verb().needsNoQuorum(),
+                request.needsNoQuorum(),
                 worker.completion(
                         policy -> {
                             Users ofFile = directory.map(UserDirectory::ofFile).orElse(Users.none());
@@ -47,28 +49,21 @@ record UserCommands(
         Set<String> names = new TreeSet<>(superusers);
         names.addAll(ofFile.names());
         names.addAll(stored.names());
-        return names.stream()
-                .map(name -> {
-                    Optional<Account> account = ofFile.accountOf(name).or(() -> stored.accountOf(name));
-                    return Map.of(
-                            AdminColumn.USER_NAME.key(),
-                            name,
-                            AdminColumn.LOCAL.key(),
-                            String.valueOf(ofFile.accountOf(name).isPresent()),
-                            AdminColumn.SUPERUSER.key(),
-                            String.valueOf(superusers.contains(name)),
-                            AdminColumn.IN_CLUSTER.key(),
-                            String.valueOf(stored.accountOf(name).isPresent()),
-                            AdminColumn.DISABLED.key(),
-                            String.valueOf(account.filter(Account::disabled).isPresent()),
-                            AdminColumn.OLD_PASSWORD.key(),
-                            String.valueOf(account.flatMap(Account::old).isPresent()),
-                            AdminColumn.SCRAM.key(),
-                            String.valueOf(
-                                    account.flatMap(each -> each.current().scram())
-                                            .isPresent()));
-                })
-                .toList();
+        List<Map<String, String>> rows = new ArrayList<>();
+        for (String name : names) {
+            Optional<Account> account = ofFile.accountOf(name).or(() -> stored.accountOf(name));
+            rows.add(new Row(AdminVerb.USER_LIST)
+                    .set(AdminColumn.USER_NAME, name)
+                    .set(AdminColumn.LOCAL, ofFile.accountOf(name).isPresent())
+                    .set(AdminColumn.SUPERUSER, superusers.contains(name))
+                    .set(AdminColumn.IN_CLUSTER, stored.accountOf(name).isPresent())
+                    .set(AdminColumn.DISABLED, account.filter(Account::disabled).isPresent())
+                    .set(AdminColumn.OLD_PASSWORD, account.flatMap(Account::old).isPresent())
+                    .set(
+                            AdminColumn.SCRAM,
+                            account.flatMap(each -> each.current().scram()).isPresent()));
+        }
+        return rows;
     }
 
     private void change(
@@ -103,7 +98,7 @@ record UserCommands(
                 before.isEmpty() ? Optional.empty() : Optional.of(Account.parse(before)),
                 directory.orElseThrow().scramDecoy(),
                 new SecureRandom());
-        List<Map<String, String>> rows = request.verb().columns().isEmpty()
+        List<Map<String, String>> rows = request.spec().columns().isEmpty()
                 ? List.of()
                 : List.of(Map.of(AdminColumn.USER_NAME.key(), name, AdminColumn.GENERATED.key(), change.generated()));
         logins.change(

@@ -6,8 +6,9 @@ import io.corduroy.metadata.PartitionCounts;
 import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminRequest;
+import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.InvalidArgumentException;
-import java.util.LinkedHashMap;
+import io.corduroy.protocol.frame.Row;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -106,11 +107,11 @@ public final class GrowthRequests {
     }
 
     static List<Map<String, String>> settings(PartitionCounts counts, int replicationFactor, String leaderZone) {
-        Map<String, String> row = new LinkedHashMap<>();
-        row.put(AdminColumn.PARTITION_COUNT.key(), Integer.toString(counts.active()));
-        row.put(AdminColumn.HASH_MODULUS.key(), Integer.toString(counts.hashModulus()));
-        row.put(AdminColumn.REPLICATION_FACTOR.key(), Integer.toString(replicationFactor));
-        row.put(AdminColumn.LEADER_ZONE.key(), leaderZone);
+        Row row = new Row(AdminVerb.CLUSTER_SETTINGS);
+        row.set(AdminColumn.PARTITION_COUNT, counts.active());
+        row.set(AdminColumn.HASH_MODULUS, counts.hashModulus());
+        row.set(AdminColumn.REPLICATION_FACTOR, replicationFactor);
+        row.set(AdminColumn.LEADER_ZONE, leaderZone);
         return List.of(row);
     }
 

@@ -5,11 +5,11 @@ import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.InvalidArgumentException;
+import io.corduroy.protocol.frame.Row;
 import io.corduroy.server.health.IsolationNotice;
 import io.corduroy.server.link.LinkContext.ClusterAcceptor;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -60,10 +60,6 @@ record IsolatedCommands(
 
     /** The other nodes no longer talk to this one, so it knows nothing about them. */
     private Map<String, String> removedRow() {
-        Map<String, String> row = new LinkedHashMap<>();
-        AdminVerb.CLUSTER_STATUS.columns().forEach(column -> row.put(column, ""));
-        row.put(AdminColumn.NODE.key(), Integer.toString(node));
-        row.put(AdminColumn.PRESENCE.key(), "removed");
-        return row;
+        return new Row(AdminVerb.CLUSTER_STATUS).set(AdminColumn.NODE, node).set(AdminColumn.PRESENCE, "removed");
     }
 }

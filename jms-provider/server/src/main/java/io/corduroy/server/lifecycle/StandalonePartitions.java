@@ -7,6 +7,7 @@ import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.InvalidArgumentException;
 import io.corduroy.protocol.MetadataImage;
 import io.corduroy.protocol.MetadataImage.PartitionInfo;
+import io.corduroy.protocol.frame.Row;
 import io.corduroy.server.admin.InternalClients;
 import io.corduroy.server.cluster.GrowthRequests;
 import io.corduroy.server.cluster.Topology;
@@ -23,7 +24,6 @@ import io.corduroy.server.partition.PartitionRunner.PartitionIdentity;
 import io.corduroy.transport.loop.Loop;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -139,15 +139,14 @@ public final class StandalonePartitions implements NodeMode, ClusterAcceptor {
 
     /** As a cluster of one. */
     private Map<String, String> status() {
-        Map<String, String> row = new LinkedHashMap<>();
-        AdminVerb.CLUSTER_STATUS.columns().forEach(column -> row.put(column, ""));
-        row.put(AdminColumn.NODE.key(), Integer.toString(node));
-        row.put(AdminColumn.PRESENCE.key(), "here");
-        row.put(AdminColumn.LEVEL.key(), Integer.toString(level()));
-        row.put(AdminColumn.NEWEST_LEVEL.key(), Integer.toString(level()));
+        Row row = new Row(AdminVerb.CLUSTER_STATUS);
+        row.set(AdminColumn.NODE, node);
+        row.set(AdminColumn.PRESENCE, "here");
+        row.set(AdminColumn.LEVEL, level());
+        row.set(AdminColumn.NEWEST_LEVEL, level());
         for (PartitionRunner runner : partitions.runners()) {
             AdminColumn column = runner.failure().isEmpty() ? AdminColumn.LEADS : AdminColumn.OFFLINE;
-            row.merge(column.key(), Integer.toString(runner.number()), (one, other) -> (one + " " + other).strip());
+            row.set(column, (column.textIn(row) + " " + runner.number()).strip());
         }
         return row;
     }

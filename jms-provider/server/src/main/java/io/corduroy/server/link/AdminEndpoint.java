@@ -68,13 +68,13 @@ public interface AdminEndpoint {
         };
     }
 
-    /** Carries out a request about the cluster. Any other fails, and the client repeats it or asks the partitions. */
+    /** Carries out a request about the cluster. Any other fails, because this node is not ready for it. */
     static void askCluster(
             LinkContext.ClusterAcceptor cluster,
             AdminRequest request,
             Completion<List<Map<String, String>>> completion) {
         BiConsumer<ErrorCode, String> refuse = (code, text) -> completion.onFailed(Failure.refused(code, text));
-        if (!request.verb().isOfCluster()) {
+        if (!request.spec().isOfCluster()) {
             completion.onFailed(
                     cluster.level() == 0 // Kafka's clients give up after an unsupported version
                             ? Failure.refused(ErrorCode.NOT_LEADER, NOT_JOINED)

@@ -1,10 +1,10 @@
 package io.corduroy.client.engine.routing;
 
+import io.corduroy.client.engine.AdminClient;
 import io.corduroy.client.engine.ClientEngine;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.EngineCalls;
 import io.corduroy.client.engine.Failure;
-import io.corduroy.client.engine.admin.AdminClient;
 import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminVerb;
@@ -84,7 +84,7 @@ public final class NameTranslator {
         }
 
         private static LongStream counts(List<Map<String, String>> rows, AdminColumn column) {
-            return rows.stream().mapToLong(row -> Long.parseLong("0" + BrokerCatalog.cell(row, column)));
+            return rows.stream().mapToLong(column::numberIn);
         }
     }
 

@@ -1,17 +1,16 @@
-package io.corduroy.client.engine.admin;
+package io.corduroy.server.operation;
 
 import io.corduroy.client.engine.Completion;
-import io.corduroy.client.engine.admin.AtomicAttempt.Step;
 import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.operation.OperationCall;
+import io.corduroy.server.operation.AtomicAttempt.Step;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
@@ -24,7 +23,6 @@ import java.util.function.Consumer;
  *     idle
  */
 record Unsubscription(AdminSteps steps, AdminRequest request, int asker, String ticket) {
-    private static final Set<ErrorCode> MISSING = Set.of(ErrorCode.DESTINATION_UNKNOWN, ErrorCode.SUBSCRIPTION_UNKNOWN);
 
     /** The search takes no lock, so the partitions that have nothing to do wait for no deletion. */
     void start() {
@@ -44,7 +42,7 @@ record Unsubscription(AdminSteps steps, AdminRequest request, int asker, String 
         AdminSteps.inTurn(
                 topic.queuePartitions().iterator(),
                 (queuePartition, next) -> search.askEach(
-                        List.of(queuePartition), AdminVerb.SUBSCRIPTION_STAT, arguments, MISSING, rows -> {
+                        List.of(queuePartition), AdminVerb.SUBSCRIPTION_STAT, arguments, AdminSteps.MISSING, rows -> {
                             if (rows.isEmpty()) {
                                 next.run();
                             } else if (queuePartition.partition() == asker) {

@@ -1,4 +1,4 @@
-package io.corduroy.client.engine.admin;
+package io.corduroy.server.operation;
 
 import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminColumn;
@@ -53,10 +53,10 @@ record WildcardCoverage(AdminSteps steps, AdminOperation.Timer timer, Destinatio
                 rows -> {
                     Map<String, Long> counts = new TreeMap<>();
                     for (Map<String, String> row : rows) {
-                        TopicPattern.of(new DestinationName(topic.kind(), row.getOrDefault(AdminColumn.NAME.key(), "")))
+                        TopicPattern.of(new DestinationName(topic.kind(), AdminColumn.NAME.textIn(row)))
                                 .filter(pattern -> pattern.matches(topic.name()))
-                                .ifPresent(pattern -> counts.put(
-                                        pattern.toString(), PartitionedRows.number(row, AdminColumn.SUBSCRIPTIONS)));
+                                .ifPresent(pattern ->
+                                        counts.put(pattern.toString(), AdminColumn.SUBSCRIPTIONS.numberIn(row)));
                     }
                     then.accept(counts);
                 });

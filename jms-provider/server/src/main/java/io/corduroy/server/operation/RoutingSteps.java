@@ -1,4 +1,4 @@
-package io.corduroy.client.engine.admin;
+package io.corduroy.server.operation;
 
 import io.corduroy.client.engine.Completion;
 import io.corduroy.protocol.AdminArgument;
@@ -30,7 +30,7 @@ final class RoutingSteps {
         }
     }
 
-    /** The queue is marked first: if the rest fails, a mark without a binding does no harm. */
+    /** Sets the queue's {@code bound} flag before creating the binding. If the creation fails, the flag alone does no harm. */
     static void changeBinding(
             AdminSteps steps,
             AdminRequest request,
@@ -90,7 +90,7 @@ final class RoutingSteps {
         }
         steps.askAll(AdminVerb.TOPIC_BINDINGS, Map.of(AdminArgument.QUEUE.key(), name), rows -> {
             rows.stream()
-                    .map(row -> row.getOrDefault(AdminColumn.TOPIC.key(), ""))
+                    .map(AdminColumn.TOPIC::textIn)
                     .distinct()
                     .forEach(topic -> found.add(new Binding(topic, name).arguments()));
             then.accept(found);

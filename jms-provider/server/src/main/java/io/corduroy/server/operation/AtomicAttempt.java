@@ -1,4 +1,4 @@
-package io.corduroy.client.engine.admin;
+package io.corduroy.server.operation;
 
 import io.corduroy.client.engine.ClientEngine;
 import io.corduroy.client.engine.Completion;
@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -24,7 +23,6 @@ import java.util.function.UnaryOperator;
  */
 final class AtomicAttempt {
     private static final int MAX_ATTEMPTS = 5;
-    private static final Set<ErrorCode> MISSING = Set.of(ErrorCode.DESTINATION_UNKNOWN, ErrorCode.SUBSCRIPTION_UNKNOWN);
 
     private final Order order;
     private final ClientEngine engine;
@@ -126,7 +124,7 @@ final class AtomicAttempt {
         Map<Integer, Failure> failures = new TreeMap<>();
         Runnable onResponse = afterAll(stage.size(), () -> {
             Optional<Failure> refusal = failures.values().stream()
-                    .filter(each -> !MISSING.contains(each.code()))
+                    .filter(each -> !AdminSteps.MISSING.contains(each.code()))
                     .findFirst();
             prepared.missing().addAll(failures.values());
             refusal.ifPresentOrElse(steps().completion()::onFailed, () -> then.accept(prepared));
@@ -169,7 +167,7 @@ final class AtomicAttempt {
     void decideCounted(UnaryOperator<List<Map<String, String>>> merge) {
         decide(rows -> {
             if (rows.stream().anyMatch(row -> row.containsKey(OperationCall.REPEATED))) {
-                fail(AdminSteps.unknown(
+                fail(Failure.outcomeUnknown(
                         "the operation is complete, but a step was repeated, so the number of messages is unknown"));
             } else {
                 order.steps().finish(merge.apply(rows));
@@ -188,7 +186,7 @@ final class AtomicAttempt {
                         steps().completion().onFailed(failure);
                     } else {
                         // The steps must stay prepared: only the home knows whether it has decided.
-                        fail(AdminSteps.unknown(
+                        fail(Failure.outcomeUnknown(
                                 failure.text() + "; the operation takes effect on all partitions or on none"));
                     }
                 }));

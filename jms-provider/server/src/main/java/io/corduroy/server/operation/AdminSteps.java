@@ -1,5 +1,6 @@
-package io.corduroy.client.engine.admin;
+package io.corduroy.server.operation;
 
+import io.corduroy.client.engine.AdminClient;
 import io.corduroy.client.engine.ClientEngine;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
@@ -21,16 +22,8 @@ import java.util.function.Consumer;
 /** The requests that administrative operations consist of. A request that fails ends the operation. */
 record AdminSteps(ClientEngine engine, Completion<List<Map<String, String>>> completion) {
 
-    private static final Set<AdminVerb> READS = Set.of(
-            AdminVerb.NODE_STAT,
-            AdminVerb.QUEUE_STAT,
-            AdminVerb.TOPIC_STAT,
-            AdminVerb.SUBSCRIPTION_STAT,
-            AdminVerb.SUBSCRIPTION_LIST);
-    private static final Set<AdminVerb> REMOVALS =
-            Set.of(AdminVerb.MESSAGE_PURGE, AdminVerb.MESSAGE_MOVE, AdminVerb.MESSAGE_RETRY, AdminVerb.MESSAGE_DELIVER);
-    private static final String REPEATABLE =
-            "the command may be partly done and can be repeated, but a limit then counts from zero";
+    /** The responses of a queue partition that lacks the destination or subscription. */
+    static final Set<ErrorCode> MISSING = Set.of(ErrorCode.DESTINATION_UNKNOWN, ErrorCode.SUBSCRIPTION_UNKNOWN);
 
     static Map<String, String> named(DestinationName name) {
         return Map.of(AdminArgument.NAME.key(), name.name());
@@ -55,7 +48,7 @@ record AdminSteps(ClientEngine engine, Completion<List<Map<String, String>>> com
             Consumer<List<Map<String, String>>> then,
             Consumer<Failure> otherwise) {
         Consumer<List<Map<String, String>>> done = rows -> {
-            if (completion instanceof Changes changes && !READS.contains(verb)) {
+            if (completion instanceof Changes changes && !verb.isReadOnly()) {
                 changes.begun = true;
             }
             then.accept(rows);
@@ -76,19 +69,10 @@ record AdminSteps(ClientEngine engine, Completion<List<Map<String, String>>> com
     AdminSteps removing(AdminRequest request) {
         return new AdminSteps(
                         engine,
-                        Completion.of(this::finish, failure -> completion.onFailed(interrupted(request, failure))))
+                        Completion.of(
+                                this::finish,
+                                failure -> completion.onFailed(AdminClient.interrupted(request, failure))))
                 .changing();
-    }
-
-    /** Says what an unknown outcome means if the request is a purge, move or retry. */
-    static Failure interrupted(AdminRequest request, Failure cause) {
-        if (cause.kind() == Failure.Kind.REFUSED
-                || !REMOVALS.contains(request.verb())
-                || request.flag(AdminArgument.DRY_RUN)
-                || cause.text().contains(REPEATABLE)) {
-            return cause;
-        }
-        return new Failure(cause.kind(), cause.code(), cause.text() + "; " + REPEATABLE, cause.cause());
     }
 
     private static final class Changes implements Completion<List<Map<String, String>>> {
@@ -118,10 +102,6 @@ record AdminSteps(ClientEngine engine, Completion<List<Map<String, String>>> com
                         "the operation is partly done: " + cause.text(),
                         cause.code())
                 : cause;
-    }
-
-    static Failure unknown(String text) {
-        return new Failure(Failure.Kind.OUTCOME_UNKNOWN, ErrorCode.INTERNAL, text);
     }
 
     /** Collects the rows of all partitions. */

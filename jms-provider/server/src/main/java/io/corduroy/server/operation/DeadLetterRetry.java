@@ -1,5 +1,6 @@
-package io.corduroy.client.engine.admin;
+package io.corduroy.server.operation;
 
+import io.corduroy.client.engine.AdminClient;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminColumn;
@@ -7,6 +8,7 @@ import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.frame.Row;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -37,7 +39,7 @@ final class DeadLetterRetry {
         this.request = request;
         this.steps = steps;
         this.completion = completion;
-        this.left = request.count(AdminArgument.LIMIT).orElse(Long.MAX_VALUE);
+        this.left = request.limit();
     }
 
     void start() {
@@ -55,9 +57,8 @@ final class DeadLetterRetry {
         }
         Map<Target, Long> counts = new LinkedHashMap<>();
         for (Map<String, String> row : rows) {
-            Target target = new Target(
-                    row.getOrDefault(AdminColumn.TARGET.key(), ""), row.getOrDefault(AdminColumn.DETAIL.key(), ""));
-            counts.merge(target, PartitionedRows.number(row, AdminColumn.MESSAGES), Long::sum);
+            Target target = new Target(AdminColumn.TARGET.textIn(row), AdminColumn.DETAIL.textIn(row));
+            counts.merge(target, AdminColumn.MESSAGES.numberIn(row), Long::sum);
         }
         next(counts.entrySet().iterator());
     }
@@ -86,9 +87,9 @@ final class DeadLetterRetry {
                         Map<String, String> moved = PartitionedRows.affected(request.verb(), rows);
                         report(
                                 queue,
-                                PartitionedRows.number(moved, AdminColumn.AFFECTED),
-                                PartitionedRows.number(moved, AdminColumn.SKIPPED),
-                                moved.getOrDefault(AdminColumn.DETAIL.key(), ""));
+                                AdminColumn.AFFECTED.numberIn(moved),
+                                AdminColumn.SKIPPED.numberIn(moved),
+                                AdminColumn.DETAIL.textIn(moved));
                     }
                     then.run();
                 },
@@ -98,9 +99,9 @@ final class DeadLetterRetry {
                         report(queue, 0, count, failure.text());
                         then.run();
                     } else {
-                        boolean moved = !dryRun && PartitionedRows.sum(result, AdminColumn.AFFECTED) > 0;
+                        boolean moved = !dryRun && AdminColumn.AFFECTED.sumOf(result) > 0;
                         completion.onFailed(
-                                AdminSteps.interrupted(request, moved ? AdminSteps.partlyDone(failure) : failure));
+                                AdminClient.interrupted(request, moved ? AdminSteps.partlyDone(failure) : failure));
                     }
                 }));
         if (dryRun) {
@@ -117,8 +118,7 @@ final class DeadLetterRetry {
         String most = target.getOrDefault(DestinationSetting.MAX_MESSAGES.key(), "unlimited");
         boolean mayStop = !target.getOrDefault(DestinationSetting.MAX_BYTES.key(), "unlimited")
                         .equals("unlimited")
-                || (!most.equals("unlimited")
-                        && PartitionedRows.number(target, AdminColumn.MESSAGES) + wanted > Long.parseLong(most));
+                || (!most.equals("unlimited") && AdminColumn.MESSAGES.numberIn(target) + wanted > Long.parseLong(most));
         return mayStop ? "the retry stops when the queue reaches its max-messages or max-bytes" : "";
     }
 
@@ -130,11 +130,10 @@ final class DeadLetterRetry {
 
     private void report(String target, long affected, long skipped, String detail) {
         left -= affected;
-        Map<String, String> row = new LinkedHashMap<>();
-        row.put(AdminColumn.TARGET.key(), target);
-        row.put(AdminColumn.AFFECTED.key(), String.valueOf(affected));
-        row.put(AdminColumn.SKIPPED.key(), String.valueOf(skipped));
-        row.put(AdminColumn.DETAIL.key(), detail);
-        result.add(row);
+        result.add(new Row(request.verb())
+                .set(AdminColumn.TARGET, target)
+                .set(AdminColumn.AFFECTED, affected)
+                .set(AdminColumn.SKIPPED, skipped)
+                .set(AdminColumn.DETAIL, detail));
     }
 }

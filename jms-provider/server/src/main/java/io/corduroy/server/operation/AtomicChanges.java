@@ -1,7 +1,7 @@
-package io.corduroy.client.engine.admin;
+package io.corduroy.server.operation;
 
 import io.corduroy.client.engine.Completion;
-import io.corduroy.client.engine.admin.AtomicAttempt.Step;
+import io.corduroy.client.engine.Failure;
 import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminRequest;
@@ -10,6 +10,7 @@ import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.RuleRows;
+import io.corduroy.server.operation.AtomicAttempt.Step;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -84,10 +85,8 @@ record AtomicChanges(AtomicAttempt attempt, AdminRequest request, AdminOperation
     void followRules(DestinationName name) {
         AdminSteps steps = attempt.steps();
         steps.statHome(name, found -> {
-            List<String> sources = List.of(found.rows()
-                    .get(0)
-                    .getOrDefault(AdminColumn.SOURCES.key(), "")
-                    .split("; ", -1));
+            List<String> sources =
+                    List.of(AdminColumn.SOURCES.textIn(found.rows().get(0)).split("; ", -1));
             if (Stream.of(request.required(AdminArgument.UNSET).split(",", -1))
                     .allMatch(key -> sources.contains(key + "=" + RuleRows.FOLLOWS_RULES))) {
                 alter(name);
@@ -130,15 +129,15 @@ record AtomicChanges(AtomicAttempt attempt, AdminRequest request, AdminOperation
                         then.accept(opened);
                     } else { // starts another attempt
                         steps.completion()
-                                .onFailed(AdminSteps.unknown(stream.name() + " lacks a partition; try again"));
+                                .onFailed(Failure.outcomeUnknown(stream.name() + " lacks a partition; try again"));
                     }
                 }));
     }
 
     /**
-     * The home goes first: a queue partition that is created later gets its settings. An attempt that has lost its turn
-     * in a failover can still add queue partitions to a stream, which a concurrent alteration misses. They catch up
-     * here, before producers use them.
+     * The home goes first: a queue partition that is created later gets its settings. An attempt that has lost its lock
+     * in a failover can still add partitions to a stream, and a concurrent alteration misses those. This gives them the
+     * settings that they missed, before producers use them.
      */
     private List<List<Step>> alteration(DestinationInfo destination) {
         Map<String, String> changes = direct(attempt.steps()).otherSettings();
@@ -218,7 +217,7 @@ record AtomicChanges(AtomicAttempt attempt, AdminRequest request, AdminOperation
                 onEach(queuePartitions.subList(0, 1), arguments),
                 prepared -> remove(
                         queuePartitions.subList(1, queuePartitions.size()),
-                        left - PartitionedRows.sum(prepared.rows(), AdminColumn.AFFECTED)));
+                        left - AdminColumn.AFFECTED.sumOf(prepared.rows())));
     }
 
     private List<Step> onEach(List<Recipient> queuePartitions, Map<String, String> arguments) {

@@ -1,4 +1,4 @@
-package io.corduroy.client.engine.admin;
+package io.corduroy.server.operation;
 
 import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminRequest;
@@ -11,8 +11,6 @@ import java.util.Set;
  * partition.
  */
 record PartitionedSubscription(AdminSteps steps, AdminRequest request) {
-
-    private static final Set<ErrorCode> MISSING = Set.of(ErrorCode.DESTINATION_UNKNOWN, ErrorCode.SUBSCRIPTION_UNKNOWN);
 
     void create(DestinationInfo topic) {
         steps.changing().askEach(topic.queuePartitions(), request.verb(), request.arguments(), Set.of(), existing -> {
@@ -52,10 +50,10 @@ record PartitionedSubscription(AdminSteps steps, AdminRequest request) {
                 queuePartitions.subList(1, queuePartitions.size()),
                 request.verb(),
                 request.arguments(),
-                MISSING,
+                AdminSteps.MISSING,
                 rows -> steps.ask(queuePartitions.get(0), request.verb(), request.arguments(), first -> {
                     rows.addAll(0, first);
-                    steps.finish(PartitionedRows.merge(rows));
+                    steps.finish(List.of(PartitionedRows.merge(rows)));
                 }));
     }
 }

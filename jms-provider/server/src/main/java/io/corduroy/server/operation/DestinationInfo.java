@@ -1,4 +1,4 @@
-package io.corduroy.client.engine.admin;
+package io.corduroy.server.operation;
 
 import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.DestinationName;
@@ -69,6 +69,6 @@ record DestinationInfo(DestinationName name, int homePartition, QueueLayout layo
     }
 
     long count(AdminColumn column) {
-        return PartitionedRows.number(PartitionedRows.merge(rows).get(0), column);
+        return column.numberIn(PartitionedRows.merge(rows));
     }
 }
