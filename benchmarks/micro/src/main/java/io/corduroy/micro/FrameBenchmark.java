@@ -1,11 +1,11 @@
 package io.corduroy.micro;
 
-import io.corduroy.protocol.LaneRange;
-import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.codec.ProtocolCodec;
+import io.corduroy.protocol.destination.Origin;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.Frame;
 import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.value.LaneRange;
 import io.corduroy.transport.codec.MalformedFrameException;
 import java.nio.ByteBuffer;
 import java.util.List;

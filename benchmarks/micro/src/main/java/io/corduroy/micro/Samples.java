@@ -2,11 +2,11 @@ package io.corduroy.micro;
 
 import io.corduroy.client.CorduroyQueue;
 import io.corduroy.client.message.ProviderHeaders;
-import io.corduroy.protocol.MessageIdentity;
-import io.corduroy.protocol.Origin;
+import io.corduroy.protocol.destination.Origin;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.message.MessageEncoder;
 import io.corduroy.protocol.message.MessageFields;
+import io.corduroy.protocol.value.MessageIdentity;
 import java.nio.ByteBuffer;
 import java.util.Random;
 

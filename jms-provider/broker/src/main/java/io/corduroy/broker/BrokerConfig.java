@@ -5,7 +5,7 @@ import io.corduroy.broker.tuning.Tuning;
 import io.corduroy.log.Durability;
 import io.corduroy.log.LogConfig;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.DestinationSettings;
+import io.corduroy.protocol.destination.DestinationSettings;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Predicate;

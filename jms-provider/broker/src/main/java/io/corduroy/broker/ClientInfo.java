@@ -2,7 +2,7 @@ package io.corduroy.broker;
 
 import io.corduroy.broker.access.Subject;
 import io.corduroy.broker.port.ClientIdentity;
-import io.corduroy.protocol.ProtocolVersion;
+import io.corduroy.protocol.value.ProtocolVersion;
 import java.util.Set;
 
 /**

@@ -8,7 +8,7 @@ import io.corduroy.broker.destination.SubscriptionCopy;
 import io.corduroy.broker.group.TopicNotice;
 import io.corduroy.broker.kafka.TransactionStep;
 import io.corduroy.broker.state.transaction.TransactionName;
-import io.corduroy.protocol.ClientInstanceId;
+import io.corduroy.protocol.value.ClientInstanceId;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

@@ -7,8 +7,8 @@ import io.corduroy.broker.port.LeaderTask;
 import io.corduroy.log.LogFullException;
 import io.corduroy.log.PartitionLog;
 import io.corduroy.log.ReadTask;
-import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.frame.ClientFrame;
+import io.corduroy.protocol.value.ErrorCode;
 
 /**
  * Runs the turn that ends each burst of events: continues waiting commands, runs each {@link LeaderTask}, starts a

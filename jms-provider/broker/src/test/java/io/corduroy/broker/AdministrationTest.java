@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.ErrorCode;
-import io.corduroy.protocol.SubscriptionSpec;
-import io.corduroy.protocol.VerbSpec;
+import io.corduroy.protocol.admin.VerbSpec;
+import io.corduroy.protocol.destination.SubscriptionSpec;
 import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.value.ErrorCode;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -9,7 +9,7 @@ import io.corduroy.broker.state.StateMismatch;
 import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.broker.state.destination.Subscription;
 import io.corduroy.broker.storage.CheckpointCheck;
-import io.corduroy.protocol.SubscriptionSpec;
+import io.corduroy.protocol.destination.SubscriptionSpec;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.message.MessageFields;
 import java.io.IOException;

@@ -9,7 +9,7 @@ import io.corduroy.broker.state.message.LiveRecordCounter;
 import io.corduroy.log.sim.DiskFault;
 import io.corduroy.log.sim.SimulatedDisk;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.SubscriptionSpec;
+import io.corduroy.protocol.destination.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
 import java.io.IOException;

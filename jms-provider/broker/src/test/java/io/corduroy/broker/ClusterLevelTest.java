@@ -7,7 +7,7 @@ import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.broker.record.RecordType;
 import io.corduroy.broker.record.RecordWriter;
-import io.corduroy.protocol.DestinationSettings;
+import io.corduroy.protocol.destination.DestinationSettings;
 import java.lang.reflect.Field;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;

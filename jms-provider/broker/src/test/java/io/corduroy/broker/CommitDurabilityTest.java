@@ -3,7 +3,7 @@ package io.corduroy.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.log.Durability;
-import io.corduroy.protocol.BranchId;
+import io.corduroy.protocol.value.BranchId;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -3,12 +3,12 @@ package io.corduroy.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.log.LogConfig;
-import io.corduroy.protocol.AppendStatus;
-import io.corduroy.protocol.Compaction;
-import io.corduroy.protocol.DestinationSettings;
-import io.corduroy.protocol.ErrorCode;
-import io.corduroy.protocol.InvalidArgumentException;
+import io.corduroy.protocol.destination.Compaction;
+import io.corduroy.protocol.destination.DestinationSettings;
 import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.value.AppendStatus;
+import io.corduroy.protocol.value.ErrorCode;
+import io.corduroy.protocol.value.InvalidArgumentException;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;

@@ -6,7 +6,7 @@ import io.corduroy.broker.record.CompactionMark;
 import io.corduroy.log.LogConfig;
 import io.corduroy.log.sim.DiskFault;
 import io.corduroy.log.storage.DiskFullException;
-import io.corduroy.protocol.SubscriptionSpec;
+import io.corduroy.protocol.destination.SubscriptionSpec;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.message.MessageFields;
 import io.corduroy.protocol.message.MessageKey;

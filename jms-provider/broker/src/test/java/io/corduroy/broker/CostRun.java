@@ -10,7 +10,7 @@ import io.corduroy.broker.CostCell.Target;
 import io.corduroy.broker.tuning.Tuning;
 import io.corduroy.log.LogConfig;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.SubscriptionSpec;
+import io.corduroy.protocol.destination.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.frame.ServerFrame.Deliver;

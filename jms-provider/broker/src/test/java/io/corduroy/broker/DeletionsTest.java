@@ -2,8 +2,8 @@ package io.corduroy.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.value.ClientInstanceId;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

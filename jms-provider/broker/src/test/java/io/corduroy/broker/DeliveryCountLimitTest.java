@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.broker.state.destination.Subscription;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.LaneRange;
-import io.corduroy.protocol.SubscriptionSpec;
+import io.corduroy.protocol.destination.SubscriptionSpec;
 import io.corduroy.protocol.frame.ServerFrame.Deliver;
+import io.corduroy.protocol.value.LaneRange;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;

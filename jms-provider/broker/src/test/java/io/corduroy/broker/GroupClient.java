@@ -1,6 +1,5 @@
 package io.corduroy.broker;
 
-import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.group.GroupError;
@@ -12,6 +11,7 @@ import io.corduroy.protocol.group.GroupRequest.Operation;
 import io.corduroy.protocol.group.GroupResponse;
 import io.corduroy.protocol.group.GroupWriter;
 import io.corduroy.protocol.group.NamedBytes;
+import io.corduroy.protocol.value.ClientInstanceId;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

@@ -3,11 +3,11 @@ package io.corduroy.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.broker.record.ClusterLevel;
-import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.group.GroupError;
 import io.corduroy.protocol.group.GroupOffset;
 import io.corduroy.protocol.group.GroupRequest;
 import io.corduroy.protocol.group.GroupRequest.Operation;
+import io.corduroy.protocol.value.ClientInstanceId;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -3,7 +3,7 @@ package io.corduroy.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.value.ErrorCode;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 

@@ -1,6 +1,6 @@
 package io.corduroy.broker;
 
-import io.corduroy.protocol.SubscriptionSpec;
+import io.corduroy.protocol.destination.SubscriptionSpec;
 import io.corduroy.protocol.frame.ServerFrame;
 import java.util.List;
 import java.util.stream.IntStream;

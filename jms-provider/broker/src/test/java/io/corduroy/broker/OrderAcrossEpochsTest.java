@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.broker.record.RecordWriter;
-import io.corduroy.protocol.BranchId;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.SubscriptionSpec;
+import io.corduroy.protocol.destination.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer;
 import io.corduroy.protocol.frame.ClientFrame.Release;
 import io.corduroy.protocol.frame.ServerFrame.Deliver;
+import io.corduroy.protocol.value.BranchId;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;

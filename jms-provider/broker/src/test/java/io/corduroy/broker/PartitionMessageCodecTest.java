@@ -7,7 +7,7 @@ import io.corduroy.broker.PartitionMessage.AskOutcome;
 import io.corduroy.broker.PartitionMessage.ConfirmOutcome;
 import io.corduroy.broker.PartitionMessage.TellOutcome;
 import io.corduroy.broker.state.transaction.TransactionName;
-import io.corduroy.protocol.ClientInstanceId;
+import io.corduroy.protocol.value.ClientInstanceId;
 import java.nio.ByteBuffer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;

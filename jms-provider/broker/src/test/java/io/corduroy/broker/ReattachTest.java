@@ -2,9 +2,9 @@ package io.corduroy.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.value.ClientInstanceId;
 import org.junit.jupiter.api.Test;
 
 class ReattachTest {

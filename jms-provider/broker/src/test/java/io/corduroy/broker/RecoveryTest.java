@@ -2,11 +2,11 @@ package io.corduroy.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.corduroy.protocol.ErrorCode;
-import io.corduroy.protocol.LaneRange;
-import io.corduroy.protocol.SubscriptionSpec;
+import io.corduroy.protocol.destination.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.value.ErrorCode;
+import io.corduroy.protocol.value.LaneRange;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -355,7 +355,13 @@ class RecoveryTest {
         other.sendAt(4, false, other.producer(1), queue, "new");
         client.attach();
         client.done(client.consumer(
-                1, 1, queue, io.corduroy.protocol.SubscriptionSpec.OF_QUEUE, "", 0, TestClient.rangesOf(old)));
+                1,
+                1,
+                queue,
+                io.corduroy.protocol.destination.SubscriptionSpec.OF_QUEUE,
+                "",
+                0,
+                TestClient.rangesOf(old)));
         client.done(client.acknowledgment(1, 0, old));
         client.resumed();
         other.consume(1, queue, 10);

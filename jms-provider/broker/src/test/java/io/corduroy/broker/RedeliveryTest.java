@@ -3,12 +3,12 @@ package io.corduroy.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.LaneRange;
-import io.corduroy.protocol.Origin;
-import io.corduroy.protocol.SubscriptionSpec;
+import io.corduroy.protocol.destination.Origin;
+import io.corduroy.protocol.destination.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.message.MessageFields;
+import io.corduroy.protocol.value.LaneRange;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

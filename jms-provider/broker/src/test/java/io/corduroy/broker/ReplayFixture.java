@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.log.LogConfig;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.MessageIdentity;
-import io.corduroy.protocol.SubscriptionSpec;
+import io.corduroy.protocol.destination.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.frame.ServerFrame.Deliver;
+import io.corduroy.protocol.value.MessageIdentity;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -3,10 +3,10 @@ package io.corduroy.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.broker.state.destination.Subscription;
-import io.corduroy.protocol.ErrorCode;
-import io.corduroy.protocol.ReplayPoint;
-import io.corduroy.protocol.SubscriptionSpec;
+import io.corduroy.protocol.admin.ReplayPoint;
+import io.corduroy.protocol.destination.SubscriptionSpec;
 import io.corduroy.protocol.frame.ServerFrame.Deliver;
+import io.corduroy.protocol.value.ErrorCode;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

@@ -2,11 +2,11 @@ package io.corduroy.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.corduroy.protocol.BranchId;
-import io.corduroy.protocol.SubscriptionSpec;
+import io.corduroy.protocol.destination.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.frame.ServerFrame.Deliver;
+import io.corduroy.protocol.value.BranchId;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;

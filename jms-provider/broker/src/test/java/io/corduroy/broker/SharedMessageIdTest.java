@@ -2,9 +2,9 @@ package io.corduroy.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.corduroy.protocol.MessageIdentity;
-import io.corduroy.protocol.Origin;
+import io.corduroy.protocol.destination.Origin;
 import io.corduroy.protocol.frame.ClientFrame.Send;
+import io.corduroy.protocol.value.MessageIdentity;
 import org.junit.jupiter.api.Test;
 
 /** A client may give a new message the JMSMessageID of another, but cannot pass it off as moved. */

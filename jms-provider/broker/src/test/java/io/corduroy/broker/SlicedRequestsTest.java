@@ -3,13 +3,13 @@ package io.corduroy.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.broker.journal.LingerPolicy;
-import io.corduroy.protocol.BranchId;
-import io.corduroy.protocol.BranchState;
-import io.corduroy.protocol.LaneRange;
-import io.corduroy.protocol.SubscriptionSpec;
+import io.corduroy.protocol.destination.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.frame.ServerFrame.Deliver;
+import io.corduroy.protocol.value.BranchId;
+import io.corduroy.protocol.value.BranchState;
+import io.corduroy.protocol.value.LaneRange;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -3,10 +3,10 @@ package io.corduroy.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.DestinationSettings;
-import io.corduroy.protocol.InvalidArgumentException;
+import io.corduroy.protocol.destination.DestinationSettings;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.value.InvalidArgumentException;
 import java.util.ArrayDeque;
 import java.util.Map;
 import java.util.Objects;

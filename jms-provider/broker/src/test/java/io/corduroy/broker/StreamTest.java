@@ -3,8 +3,7 @@ package io.corduroy.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.ErrorCode;
-import io.corduroy.protocol.SubscriptionSpec;
+import io.corduroy.protocol.destination.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.frame.ServerFrame.Fetched;
@@ -12,6 +11,7 @@ import io.corduroy.protocol.frame.StoredMessages;
 import io.corduroy.protocol.message.EncodedMessage;
 import io.corduroy.protocol.stream.StreamCursor;
 import io.corduroy.protocol.stream.Streams;
+import io.corduroy.protocol.value.ErrorCode;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,9 +2,9 @@ package io.corduroy.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.corduroy.protocol.ErrorCode;
-import io.corduroy.protocol.IsoTime;
 import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.value.ErrorCode;
+import io.corduroy.protocol.value.IsoTime;
 import java.util.Collections;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

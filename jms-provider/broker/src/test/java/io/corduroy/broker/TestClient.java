@@ -1,17 +1,17 @@
 package io.corduroy.broker;
 
-import io.corduroy.protocol.BranchId;
-import io.corduroy.protocol.BranchState;
-import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.LaneRange;
-import io.corduroy.protocol.SubscriptionSpec;
+import io.corduroy.protocol.destination.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer.Mode;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.message.EncodedMessage;
 import io.corduroy.protocol.message.MessageEncoder;
 import io.corduroy.protocol.message.MessageFields;
+import io.corduroy.protocol.value.BranchId;
+import io.corduroy.protocol.value.BranchState;
+import io.corduroy.protocol.value.ClientInstanceId;
+import io.corduroy.protocol.value.LaneRange;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;

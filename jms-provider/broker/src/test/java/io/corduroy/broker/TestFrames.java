@@ -1,10 +1,10 @@
 package io.corduroy.broker;
 
-import io.corduroy.protocol.LaneRange;
-import io.corduroy.protocol.Origin;
-import io.corduroy.protocol.SubscriptionSpec;
+import io.corduroy.protocol.destination.Origin;
+import io.corduroy.protocol.destination.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer.Mode;
+import io.corduroy.protocol.value.LaneRange;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;

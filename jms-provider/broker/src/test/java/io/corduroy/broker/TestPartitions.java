@@ -1,6 +1,6 @@
 package io.corduroy.broker;
 
-import io.corduroy.protocol.ClientInstanceId;
+import io.corduroy.protocol.value.ClientInstanceId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;

@@ -3,8 +3,8 @@ package io.corduroy.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.log.LogConfig;
-import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.stream.Streams;
+import io.corduroy.protocol.value.LaneRange;
 import java.util.NavigableMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;

@@ -3,13 +3,13 @@ package io.corduroy.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.ErrorCode;
-import io.corduroy.protocol.LaneRange;
-import io.corduroy.protocol.SubscriptionSpec;
-import io.corduroy.protocol.SubscriptionSpec.Kind;
+import io.corduroy.protocol.destination.SubscriptionSpec;
+import io.corduroy.protocol.destination.SubscriptionSpec.Kind;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer;
 import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.value.ErrorCode;
+import io.corduroy.protocol.value.LaneRange;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -2,8 +2,8 @@ package io.corduroy.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.corduroy.protocol.BranchId;
-import io.corduroy.protocol.MessageIdentity;
+import io.corduroy.protocol.value.BranchId;
+import io.corduroy.protocol.value.MessageIdentity;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

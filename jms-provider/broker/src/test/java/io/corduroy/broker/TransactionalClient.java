@@ -2,7 +2,6 @@ package io.corduroy.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.corduroy.protocol.AppendStatus;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
@@ -16,6 +15,7 @@ import io.corduroy.protocol.transaction.TransactionCodec;
 import io.corduroy.protocol.transaction.TransactionError;
 import io.corduroy.protocol.transaction.TransactionRequest;
 import io.corduroy.protocol.transaction.TransactionResponse;
+import io.corduroy.protocol.value.AppendStatus;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

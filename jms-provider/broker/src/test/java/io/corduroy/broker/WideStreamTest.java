@@ -2,7 +2,7 @@ package io.corduroy.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.corduroy.protocol.QueueLayout;
+import io.corduroy.protocol.destination.QueueLayout;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 

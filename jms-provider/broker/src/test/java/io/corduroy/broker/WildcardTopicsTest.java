@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.broker.destination.SubscriptionCopy;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.DestinationSettings;
-import io.corduroy.protocol.SubscriptionSpec;
+import io.corduroy.protocol.destination.DestinationSettings;
+import io.corduroy.protocol.destination.SubscriptionSpec;
 import io.corduroy.protocol.routing.TopicPattern;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;

@@ -17,7 +17,7 @@ import io.corduroy.cli.server.ServerRun;
 import io.corduroy.cli.transfer.Migrate;
 import io.corduroy.cli.user.UserCommand;
 import io.corduroy.client.url.UrlText;
-import io.corduroy.protocol.ProtocolVersion;
+import io.corduroy.protocol.value.ProtocolVersion;
 import io.corduroy.server.config.ConfigException;
 import io.corduroy.server.text.Printable;
 import java.io.IOException;

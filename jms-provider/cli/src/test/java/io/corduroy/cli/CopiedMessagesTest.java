@@ -10,7 +10,7 @@ import io.corduroy.harness.Delay;
 import io.corduroy.harness.TcpProxy;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.MetadataImage;
+import io.corduroy.protocol.destination.MetadataImage;
 import io.corduroy.server.Node;
 import io.corduroy.server.config.NodeConfig;
 import jakarta.jms.BytesMessage;

@@ -1,14 +1,14 @@
 package io.corduroy.cli;
 
-import io.corduroy.protocol.AdminRequest;
-import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.ErrorCode;
-import io.corduroy.protocol.MetadataImage;
-import io.corduroy.protocol.ProtocolVersion;
+import io.corduroy.protocol.admin.AdminRequest;
+import io.corduroy.protocol.destination.MetadataImage;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.Frame;
 import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.value.ClientInstanceId;
+import io.corduroy.protocol.value.ErrorCode;
+import io.corduroy.protocol.value.ProtocolVersion;
 import io.corduroy.server.Node;
 import io.corduroy.transport.CloseReason;
 import io.corduroy.transport.Link;

@@ -5,10 +5,10 @@ import static io.corduroy.cli.ReferencePage.prose;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.client.url.UrlOption;
-import io.corduroy.protocol.DestinationSetting;
-import io.corduroy.protocol.DestinationType;
-import io.corduroy.protocol.ErrorCode;
-import io.corduroy.protocol.SettingTable;
+import io.corduroy.protocol.destination.DestinationSetting;
+import io.corduroy.protocol.destination.DestinationType;
+import io.corduroy.protocol.destination.SettingTable;
+import io.corduroy.protocol.value.ErrorCode;
 import io.corduroy.server.config.Setting;
 import java.io.IOException;
 import java.lang.reflect.Field;
@@ -165,7 +165,7 @@ class ReferenceTest {
     @Test
     void errorCodes() throws IOException {
         String source = Files.readString(
-                ROOT.resolve("jms-provider/protocol/src/main/java/io/corduroy/protocol/ErrorCode.java"));
+                ROOT.resolve("jms-provider/protocol/src/main/java/io/corduroy/protocol/value/ErrorCode.java"));
         ReferencePage page = new ReferencePage(
                 "Error codes",
                 "When the broker rejects a request, `JMSException.getErrorCode()` returns one of these names.");
@@ -195,7 +195,7 @@ class ReferenceTest {
             {"Nesting depth of a configuration file", "server.config.YamlNesting.MAX_DEPTH"},
             {"Subscriptions of a topic", "broker.command.RequestLimits.MAX_SUBSCRIPTIONS_PER_TOPIC"},
             {"Nesting depth of an ObjectMessage", "client.message.AllocationLimits.MAX_DEPTH"},
-            {"Bytes in an XA global transaction ID or branch qualifier", "protocol.BranchId.MAX_HALF_BYTES"},
+            {"Bytes in an XA global transaction ID or branch qualifier", "protocol.value.BranchId.MAX_HALF_BYTES"},
             {"Prepared transactions per partition", "broker.transaction.TransactionHandler.MAX_PREPARED"},
             {"Heuristic outcomes per partition", "broker.transaction.XABranches.HEURISTIC_AT_MOST"},
             {"Duplicate IDs per partition", "broker.state.duplicate.DuplicateWindow.MAX_TOTAL"},

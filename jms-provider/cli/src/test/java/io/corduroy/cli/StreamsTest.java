@@ -9,7 +9,7 @@ import io.corduroy.client.CorduroyXAConnectionFactory;
 import io.corduroy.harness.Delay;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.QueueLayout;
+import io.corduroy.protocol.destination.QueueLayout;
 import io.corduroy.protocol.stream.Streams;
 import io.corduroy.server.EmbeddedBroker;
 import jakarta.jms.Connection;

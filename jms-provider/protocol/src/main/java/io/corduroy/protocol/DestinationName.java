@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param kind queue or topic, temporary or not
  * @param name 1 to 1,024 characters
- * @param queuePartition which queue partition of a destination with an explicit {@link QueueLayout} is meant; 0 for the
+ * @param queuePartition which queue partition of a destination with an explicit {@link io.corduroy.protocol.destination.QueueLayout} is meant; 0 for the
  *     first queue partition and for the destination as a whole
  */
 public record DestinationName(Kind kind, String name, int queuePartition) implements Comparable<DestinationName> {

@@ -1,7 +1,5 @@
 /**
- * Values that client and broker exchange: identities, error codes, limits and the metadata image.
- *
- * <p>Internal; only {@code AdminVerb} is supported.
+ * The types of the protocol that applications see. The subpackages are internal.
  */
 @NullMarked
 package io.corduroy.protocol;

@@ -3,6 +3,11 @@ package io.corduroy.protocol;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.corduroy.protocol.admin.AdminArgument;
+import io.corduroy.protocol.admin.AdminRequest;
+import io.corduroy.protocol.admin.VerbSpec;
+import io.corduroy.protocol.destination.DestinationSetting;
+import io.corduroy.protocol.value.InvalidArgumentException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.corduroy.protocol.AdminVerb;
-import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.ErrorCode;
-import io.corduroy.protocol.MetadataImage;
-import io.corduroy.protocol.ProtocolVersion;
+import io.corduroy.protocol.destination.MetadataImage;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.value.ClientInstanceId;
+import io.corduroy.protocol.value.ErrorCode;
+import io.corduroy.protocol.value.ProtocolVersion;
 import io.corduroy.server.admin.AdministrationBean;
 import io.corduroy.server.admin.AdministrationMXBean;
 import io.corduroy.server.config.NodeConfig;

@@ -3,9 +3,9 @@ package io.corduroy.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.log.storage.MemoryStorage;
-import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.value.ErrorCode;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.config.Settings;
 import io.corduroy.server.link.RawClient;

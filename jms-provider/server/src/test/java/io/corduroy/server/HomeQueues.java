@@ -1,7 +1,7 @@
 package io.corduroy.server;
 
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.MetadataImage;
+import io.corduroy.protocol.destination.MetadataImage;
 import java.util.stream.Stream;
 
 /** Names for tests that address partitions directly: a partition creates only the queues whose home it is. */

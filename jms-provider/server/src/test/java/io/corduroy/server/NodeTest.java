@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.corduroy.log.storage.DirectoryLockedException;
-import io.corduroy.protocol.LaneRange;
-import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.codec.ProtocolCodec;
+import io.corduroy.protocol.destination.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer.Mode;
 import io.corduroy.protocol.frame.Frame;
 import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.value.LaneRange;
 import io.corduroy.server.config.ConfigException;
 import io.corduroy.server.config.ListenAddress;
 import io.corduroy.server.config.NodeConfig;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.corduroy.log.storage.FileStorage;
-import io.corduroy.protocol.MetadataImage;
+import io.corduroy.protocol.destination.MetadataImage;
 import io.corduroy.protocol.embedded.EmbeddedNodes;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.server.link.RawClient;

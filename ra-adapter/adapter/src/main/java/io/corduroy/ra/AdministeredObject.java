@@ -2,7 +2,7 @@ package io.corduroy.ra;
 
 import io.corduroy.client.AdministeredDestination;
 import io.corduroy.client.CorduroyDestination;
-import io.corduroy.protocol.DestinationSpelling;
+import io.corduroy.protocol.admin.DestinationSpelling;
 import jakarta.jms.Queue;
 import jakarta.resource.Referenceable;
 import jakarta.resource.spi.ConfigProperty;

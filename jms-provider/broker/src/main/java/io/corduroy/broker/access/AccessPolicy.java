@@ -1,7 +1,7 @@
 package io.corduroy.broker.access;
 
-import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminVerb;
+import io.corduroy.protocol.admin.AdminColumn;
 import io.corduroy.protocol.frame.Row;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.corduroy.broker.access;
 
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.InvalidArgumentException;
 import io.corduroy.protocol.routing.NamePattern;
+import io.corduroy.protocol.value.InvalidArgumentException;
 
 /** {@code queue:NAME}, {@code topic:NAME} or {@code NAME} for both, where {@code *} matches any characters. */
 final class AclPattern {

@@ -1,7 +1,7 @@
 package io.corduroy.broker.access;
 
 import io.corduroy.broker.access.AccessPolicy.Entry;
-import io.corduroy.protocol.InvalidArgumentException;
+import io.corduroy.protocol.value.InvalidArgumentException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.corduroy.broker.access;
 
 import io.corduroy.broker.access.AccessPolicy.Entry;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.DestinationSetting;
+import io.corduroy.protocol.destination.DestinationSetting;
 import io.corduroy.protocol.routing.TopicPattern;
 import java.util.ArrayList;
 import java.util.Comparator;

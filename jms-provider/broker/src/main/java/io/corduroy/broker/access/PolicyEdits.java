@@ -1,9 +1,9 @@
 package io.corduroy.broker.access;
 
 import io.corduroy.broker.access.AccessPolicy.Entry;
-import io.corduroy.protocol.AdminArgument;
-import io.corduroy.protocol.AdminRequest;
-import io.corduroy.protocol.InvalidArgumentException;
+import io.corduroy.protocol.admin.AdminArgument;
+import io.corduroy.protocol.admin.AdminRequest;
+import io.corduroy.protocol.value.InvalidArgumentException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;

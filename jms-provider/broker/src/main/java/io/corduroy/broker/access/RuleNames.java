@@ -1,7 +1,7 @@
 package io.corduroy.broker.access;
 
-import io.corduroy.protocol.DestinationSpelling;
-import io.corduroy.protocol.InvalidArgumentException;
+import io.corduroy.protocol.admin.DestinationSpelling;
+import io.corduroy.protocol.value.InvalidArgumentException;
 import java.util.Optional;
 import java.util.regex.Pattern;
 

@@ -1,11 +1,11 @@
 package io.corduroy.broker.access;
 
-import io.corduroy.protocol.AdminArgument;
-import io.corduroy.protocol.AdminColumn;
-import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationName.Kind;
+import io.corduroy.protocol.admin.AdminArgument;
+import io.corduroy.protocol.admin.AdminColumn;
+import io.corduroy.protocol.admin.AdminRequest;
 import io.corduroy.protocol.group.GroupView;
 import io.corduroy.protocol.routing.Binding;
 import io.corduroy.protocol.routing.VirtualQueue;

@@ -5,11 +5,11 @@ import io.corduroy.broker.access.VerbRules;
 import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.destination.Destination;
-import io.corduroy.protocol.AdminArgument;
-import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationName.Kind;
+import io.corduroy.protocol.admin.AdminArgument;
+import io.corduroy.protocol.admin.AdminRequest;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package io.corduroy.broker.admin;
 
 import io.corduroy.broker.state.HeapFootprint;
-import io.corduroy.protocol.AdminArgument;
-import io.corduroy.protocol.AdminRequest;
+import io.corduroy.protocol.admin.AdminArgument;
+import io.corduroy.protocol.admin.AdminRequest;
 import java.util.HashMap;
 import java.util.Map;
 

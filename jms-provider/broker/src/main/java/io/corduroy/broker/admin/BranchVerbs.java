@@ -4,13 +4,13 @@ import io.corduroy.broker.attachment.RequestRefused;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.kafka.KafkaTransactions;
 import io.corduroy.broker.transaction.XABranches;
-import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminVerb;
-import io.corduroy.protocol.BranchId;
-import io.corduroy.protocol.BranchState;
-import io.corduroy.protocol.ErrorCode;
-import io.corduroy.protocol.InvalidArgumentException;
-import io.corduroy.protocol.KafkaTransactionName;
+import io.corduroy.protocol.admin.AdminArgument;
+import io.corduroy.protocol.admin.KafkaTransactionName;
+import io.corduroy.protocol.value.BranchId;
+import io.corduroy.protocol.value.BranchState;
+import io.corduroy.protocol.value.ErrorCode;
+import io.corduroy.protocol.value.InvalidArgumentException;
 import java.util.Optional;
 
 /** Commits, rolls back and forgets XA branches, and aborts Kafka transactions, at an operator's request. */

@@ -2,8 +2,8 @@ package io.corduroy.broker.admin;
 
 import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.broker.state.selector.SelectorView;
-import io.corduroy.protocol.AdminArgument;
-import io.corduroy.protocol.MessageAddress;
+import io.corduroy.protocol.admin.AdminArgument;
+import io.corduroy.protocol.value.MessageAddress;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;

@@ -2,10 +2,10 @@ package io.corduroy.broker.admin;
 
 import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.broker.state.destination.Subscription;
-import io.corduroy.protocol.AdminArgument;
-import io.corduroy.protocol.AdminColumn;
-import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
+import io.corduroy.protocol.admin.AdminArgument;
+import io.corduroy.protocol.admin.AdminColumn;
+import io.corduroy.protocol.admin.AdminRequest;
 import io.corduroy.protocol.frame.Row;
 import java.util.Map;
 import java.util.Optional;

@@ -9,7 +9,7 @@ import io.corduroy.broker.record.IdleSettings;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.QueueLayout;
+import io.corduroy.protocol.destination.QueueLayout;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
 import java.util.ArrayDeque;

@@ -8,11 +8,11 @@ import io.corduroy.broker.destination.DestinationDeleter;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.broker.state.destination.Subscription;
-import io.corduroy.protocol.AdminArgument;
-import io.corduroy.protocol.AdminRequest;
-import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.admin.AdminArgument;
+import io.corduroy.protocol.admin.AdminRequest;
 import io.corduroy.protocol.routing.TopicPattern;
 import io.corduroy.protocol.routing.VirtualQueue;
+import io.corduroy.protocol.value.ErrorCode;
 import java.util.Optional;
 
 /**

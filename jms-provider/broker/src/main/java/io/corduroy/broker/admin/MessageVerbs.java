@@ -13,12 +13,12 @@ import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.broker.state.destination.Subscription;
 import io.corduroy.broker.state.message.DelayedScan;
-import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.ErrorCode;
-import io.corduroy.protocol.LaneRange;
-import io.corduroy.protocol.Origin;
+import io.corduroy.protocol.admin.AdminArgument;
+import io.corduroy.protocol.destination.Origin;
+import io.corduroy.protocol.value.ErrorCode;
+import io.corduroy.protocol.value.LaneRange;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -286,7 +286,8 @@ final class MessageVerbs {
             AdminCall call, Subscription from, MessageRemoval.Outcome applied, MessageRemoval.Removal removal)
             throws RequestRefused {
         MessageRemoval.Outcome outcome = count -> journal.whenApplied(() -> applied.onRemoved(count));
-        return new MessageRemoval(from, call.selector(), call.request().limit(), port, dispatcher, chores, removal, outcome)
+        return new MessageRemoval(
+                        from, call.selector(), call.request().limit(), port, dispatcher, chores, removal, outcome)
                 .among(ChosenMessages.of(call, from.destination(), false));
     }
 }

@@ -1,7 +1,7 @@
 package io.corduroy.broker.admin;
 
-import io.corduroy.protocol.AdminColumn;
-import io.corduroy.protocol.Origin;
+import io.corduroy.protocol.admin.AdminColumn;
+import io.corduroy.protocol.destination.Origin;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.corduroy.broker.admin;
 
 import io.corduroy.broker.state.destination.Destination;
-import io.corduroy.protocol.AdminColumn;
-import io.corduroy.protocol.AdminRequest;
-import io.corduroy.protocol.InvalidArgumentException;
-import io.corduroy.protocol.QueueLayout;
+import io.corduroy.protocol.admin.AdminColumn;
+import io.corduroy.protocol.admin.AdminRequest;
+import io.corduroy.protocol.destination.QueueLayout;
+import io.corduroy.protocol.value.InvalidArgumentException;
 import java.util.Map;
 
 /**

@@ -4,7 +4,7 @@ import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.broker.state.destination.Subscription;
 import io.corduroy.broker.tuning.Threshold;
-import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.value.LaneRange;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.BiConsumer;

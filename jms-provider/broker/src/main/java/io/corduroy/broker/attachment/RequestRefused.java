@@ -1,6 +1,6 @@
 package io.corduroy.broker.attachment;
 
-import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.value.ErrorCode;
 
 /** A rejected request. */
 public final class RequestRefused extends Exception {

@@ -7,8 +7,8 @@ import io.corduroy.broker.consume.SettlementHandler;
 import io.corduroy.broker.delivery.Consumer;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.state.client.ClientState;
-import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.value.ErrorCode;
 import java.util.List;
 
 /** Closes the consumers and browsers that a new policy no longer permits, and takes back their messages. */

@@ -20,11 +20,11 @@ import io.corduroy.broker.transaction.TransactionHandler;
 import io.corduroy.broker.transaction.XABranches;
 import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.log.LogFullException;
-import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.FrameType;
 import io.corduroy.protocol.frame.KeptCommand;
 import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.value.ErrorCode;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 

@@ -12,12 +12,12 @@ import io.corduroy.broker.journal.PartitionContext;
 import io.corduroy.broker.record.IdleSettings;
 import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.DestinationSettings;
-import io.corduroy.protocol.ErrorCode;
-import io.corduroy.protocol.InvalidArgumentException;
+import io.corduroy.protocol.destination.DestinationSettings;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.routing.TopicPattern;
+import io.corduroy.protocol.value.ErrorCode;
+import io.corduroy.protocol.value.InvalidArgumentException;
 import java.util.Map;
 
 /** Opens a destination for a client, and creates it if that is allowed. */

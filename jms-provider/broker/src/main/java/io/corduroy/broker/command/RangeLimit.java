@@ -5,8 +5,8 @@ import io.corduroy.broker.delivery.Consumer;
 import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.destination.Destination;
-import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.frame.ClientFrame;
+import io.corduroy.protocol.value.LaneRange;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

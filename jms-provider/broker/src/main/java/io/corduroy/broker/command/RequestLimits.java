@@ -9,10 +9,10 @@ import io.corduroy.broker.state.HeapFootprint;
 import io.corduroy.broker.state.HeapFootprint.Usage;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.destination.Destination;
-import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.SubscriptionSpec;
+import io.corduroy.protocol.admin.AdminArgument;
+import io.corduroy.protocol.destination.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame;
 import org.jspecify.annotations.Nullable;
 

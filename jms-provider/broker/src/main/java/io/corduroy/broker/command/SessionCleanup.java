@@ -8,7 +8,7 @@ import io.corduroy.broker.send.SendHandler;
 import io.corduroy.broker.state.client.ClientState;
 import io.corduroy.broker.transaction.InDoubtTransactions;
 import io.corduroy.broker.transaction.TransactionHandler;
-import io.corduroy.protocol.ClientInstanceId;
+import io.corduroy.protocol.value.ClientInstanceId;
 import java.util.List;
 
 /** Releases a session's resources when it closes or its client is gone. */

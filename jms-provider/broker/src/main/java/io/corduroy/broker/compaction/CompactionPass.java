@@ -5,7 +5,7 @@ import io.corduroy.broker.record.CompactionMark;
 import io.corduroy.broker.record.MessageRecord;
 import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.log.RecordBatch;
-import io.corduroy.protocol.Compaction;
+import io.corduroy.protocol.destination.Compaction;
 import io.corduroy.protocol.message.EncodedMessage;
 import io.corduroy.protocol.message.MessageKey;
 import java.nio.ByteBuffer;

@@ -3,8 +3,8 @@ package io.corduroy.broker.compaction;
 import io.corduroy.broker.delivery.Dispatcher;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.port.PartitionLogs;
-import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.stream.Streams;
+import io.corduroy.protocol.value.LaneRange;
 
 /**
  * What the parts of a pass share, and the sizes that follow from the partition's heap budget M: M/32 for keys, and M/64

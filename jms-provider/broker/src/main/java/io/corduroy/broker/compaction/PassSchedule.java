@@ -3,7 +3,7 @@ package io.corduroy.broker.compaction;
 import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.record.CompactionMark;
 import io.corduroy.broker.state.destination.Destination;
-import io.corduroy.protocol.Compaction;
+import io.corduroy.protocol.destination.Compaction;
 
 /**
  * Decides when a pass is worth its cost. A pass reads the compacted part again, so it needs enough new messages: at first

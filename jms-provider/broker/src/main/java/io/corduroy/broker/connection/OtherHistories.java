@@ -2,9 +2,9 @@ package io.corduroy.broker.connection;
 
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.state.PartitionState;
-import io.corduroy.protocol.ErrorCode;
-import io.corduroy.protocol.LogPoint;
 import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.value.ErrorCode;
+import io.corduroy.protocol.value.LogPoint;
 import java.util.Optional;
 
 /**

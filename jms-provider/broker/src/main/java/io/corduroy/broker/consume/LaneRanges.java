@@ -2,7 +2,7 @@ package io.corduroy.broker.consume;
 
 import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.state.destination.Subscription;
-import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.value.LaneRange;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -20,8 +20,8 @@ import io.corduroy.broker.timer.ExpiryScanner;
 import io.corduroy.broker.tuning.Tuning;
 import io.corduroy.log.RecordBatch;
 import io.corduroy.log.WantedBatches;
-import io.corduroy.protocol.LaneRange;
-import io.corduroy.protocol.Origin;
+import io.corduroy.protocol.destination.Origin;
+import io.corduroy.protocol.value.LaneRange;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

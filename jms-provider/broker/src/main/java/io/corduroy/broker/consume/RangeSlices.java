@@ -1,8 +1,8 @@
 package io.corduroy.broker.consume;
 
 import io.corduroy.broker.attachment.WorkQueue;
-import io.corduroy.protocol.LaneRange;
-import io.corduroy.protocol.LaneRangeSet;
+import io.corduroy.protocol.value.LaneRange;
+import io.corduroy.protocol.value.LaneRangeSet;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;

@@ -2,11 +2,11 @@ package io.corduroy.broker.consume;
 
 import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.broker.stream.StreamReads;
-import io.corduroy.protocol.InvalidArgumentException;
 import io.corduroy.protocol.consumer.ConsumerOptions;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.stream.StreamStart;
 import io.corduroy.protocol.stream.Streams;
+import io.corduroy.protocol.value.InvalidArgumentException;
 import java.util.OptionalLong;
 
 /** The start position in the settings of a consumer, which applies when it creates a durable subscription of a stream. */

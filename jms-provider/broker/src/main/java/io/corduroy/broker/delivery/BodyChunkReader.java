@@ -7,10 +7,10 @@ import io.corduroy.broker.state.message.DelayedScan;
 import io.corduroy.broker.state.message.LargeMessage;
 import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.log.RecordBatch;
-import io.corduroy.protocol.ErrorCode;
-import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.frame.ClientFrame.FetchChunk;
 import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.value.ErrorCode;
+import io.corduroy.protocol.value.LaneRange;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 

@@ -2,9 +2,9 @@ package io.corduroy.broker.delivery;
 
 import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.broker.state.destination.Subscription;
-import io.corduroy.protocol.InvalidArgumentException;
-import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.consumer.ConsumerOptions;
+import io.corduroy.protocol.value.InvalidArgumentException;
+import io.corduroy.protocol.value.LaneRange;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

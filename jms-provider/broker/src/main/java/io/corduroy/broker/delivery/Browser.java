@@ -9,9 +9,9 @@ import io.corduroy.broker.state.message.DelayedScan;
 import io.corduroy.broker.state.selector.SelectorProgress.Verdict;
 import io.corduroy.broker.state.selector.SelectorView;
 import io.corduroy.log.RecordBatch;
-import io.corduroy.protocol.ErrorCode;
-import io.corduroy.protocol.Origin;
+import io.corduroy.protocol.destination.Origin;
 import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.value.ErrorCode;
 import org.jspecify.annotations.Nullable;
 
 /**

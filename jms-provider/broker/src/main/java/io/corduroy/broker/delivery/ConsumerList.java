@@ -1,8 +1,8 @@
 package io.corduroy.broker.delivery;
 
 import io.corduroy.broker.tuning.Tuning;
-import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer.Mode;
+import io.corduroy.protocol.value.LaneRange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

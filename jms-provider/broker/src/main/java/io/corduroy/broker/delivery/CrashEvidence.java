@@ -1,7 +1,7 @@
 package io.corduroy.broker.delivery;
 
 import io.corduroy.broker.collection.MessageKey;
-import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.value.LaneRange;
 import java.util.List;
 
 /**

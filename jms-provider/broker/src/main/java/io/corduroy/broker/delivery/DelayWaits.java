@@ -1,7 +1,7 @@
 package io.corduroy.broker.delivery;
 
-import io.corduroy.protocol.LaneRange;
-import io.corduroy.protocol.LaneRangeSet;
+import io.corduroy.protocol.value.LaneRange;
+import io.corduroy.protocol.value.LaneRangeSet;
 import io.corduroy.selector.Selector;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.corduroy.broker.delivery;
 import io.corduroy.broker.state.DelayedMessages;
 import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.broker.state.message.DelayedScan;
-import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.value.LaneRange;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

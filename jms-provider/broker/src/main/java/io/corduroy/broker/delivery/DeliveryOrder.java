@@ -4,7 +4,7 @@ import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.broker.state.destination.Subscription;
-import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.value.LaneRange;
 import org.jspecify.annotations.Nullable;
 
 /** Highest priority first, in order within a lane (Jakarta Messaging 3.1, 4.1.4 and 6.2.13). */

@@ -9,7 +9,7 @@ import io.corduroy.broker.state.message.LargeMessages;
 import io.corduroy.broker.tuning.Tuning;
 import io.corduroy.log.RecordBatch;
 import io.corduroy.log.WantedBatches;
-import io.corduroy.protocol.Origin;
+import io.corduroy.protocol.destination.Origin;
 import org.jspecify.annotations.Nullable;
 
 /** What dispatch needs from the partition. */

@@ -3,7 +3,7 @@ package io.corduroy.broker.delivery;
 import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.state.destination.Subscription;
 import io.corduroy.broker.tuning.Threshold;
-import io.corduroy.protocol.LaneRangeSet;
+import io.corduroy.protocol.value.LaneRangeSet;
 
 /** Keeps the dispatch marks of one subscription ahead of its deliveries: the log records a possible delivery before it happens. */
 final class DispatchMarks {

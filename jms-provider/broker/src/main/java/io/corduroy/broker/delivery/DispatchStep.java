@@ -9,10 +9,10 @@ import io.corduroy.broker.state.selector.SelectorView;
 import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.broker.waiting.WaitingLists;
 import io.corduroy.log.RecordBatch;
-import io.corduroy.protocol.LaneRange;
-import io.corduroy.protocol.Origin;
+import io.corduroy.protocol.destination.Origin;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer.Mode;
 import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.value.LaneRange;
 import io.corduroy.selector.Selector;
 import org.jspecify.annotations.Nullable;
 

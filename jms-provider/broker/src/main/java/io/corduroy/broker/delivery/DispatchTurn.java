@@ -4,8 +4,8 @@ import io.corduroy.broker.delivery.DispatchStep.Step;
 import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.state.destination.Subscription;
 import io.corduroy.broker.tuning.Threshold;
-import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer.Mode;
+import io.corduroy.protocol.value.LaneRange;
 import org.jspecify.annotations.Nullable;
 
 /** Schedules the dispatch turns of one subscription, and serves its consumers in each until the budget is spent. */

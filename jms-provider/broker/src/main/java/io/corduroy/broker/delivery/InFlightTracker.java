@@ -2,7 +2,7 @@ package io.corduroy.broker.delivery;
 
 import io.corduroy.broker.collection.MessageKey;
 import io.corduroy.broker.state.destination.Subscription;
-import io.corduroy.protocol.LaneRangeSet;
+import io.corduroy.protocol.value.LaneRangeSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

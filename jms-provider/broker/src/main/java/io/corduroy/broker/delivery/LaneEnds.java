@@ -1,6 +1,6 @@
 package io.corduroy.broker.delivery;
 
-import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.value.LaneRange;
 import java.util.Arrays;
 import java.util.List;
 

@@ -2,7 +2,7 @@ package io.corduroy.broker.delivery;
 
 import io.corduroy.broker.collection.MessageKey;
 import io.corduroy.broker.state.destination.Subscription;
-import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.value.LaneRange;
 import java.util.List;
 
 /**

@@ -2,8 +2,8 @@ package io.corduroy.broker.delivery;
 
 import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.state.destination.Subscription;
-import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer.Mode;
+import io.corduroy.protocol.value.LaneRange;
 import io.corduroy.selector.Selector;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package io.corduroy.broker.delivery;
 
-import io.corduroy.protocol.DestinationSetting;
-import io.corduroy.protocol.DestinationSettings;
-import io.corduroy.protocol.InvalidArgumentException;
+import io.corduroy.protocol.destination.DestinationSetting;
+import io.corduroy.protocol.destination.DestinationSettings;
+import io.corduroy.protocol.value.InvalidArgumentException;
 import java.util.EnumSet;
 import java.util.Map;
 import java.util.Set;

@@ -2,8 +2,8 @@ package io.corduroy.broker.delivery;
 
 import static io.corduroy.broker.delivery.ReservationIndex.BLOCK_SIZE;
 
-import io.corduroy.protocol.LaneRange;
-import io.corduroy.protocol.LaneRangeSet;
+import io.corduroy.protocol.value.LaneRange;
+import io.corduroy.protocol.value.LaneRangeSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

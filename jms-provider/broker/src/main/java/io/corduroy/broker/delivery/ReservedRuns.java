@@ -2,8 +2,8 @@ package io.corduroy.broker.delivery;
 
 import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.tuning.Threshold;
-import io.corduroy.protocol.LaneRange;
-import io.corduroy.protocol.LaneRangeSet;
+import io.corduroy.protocol.value.LaneRange;
+import io.corduroy.protocol.value.LaneRangeSet;
 import java.util.BitSet;
 import java.util.List;
 

@@ -2,9 +2,9 @@ package io.corduroy.broker.delivery;
 
 import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.state.destination.Subscription;
-import io.corduroy.protocol.ErrorCode;
-import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.value.ErrorCode;
+import io.corduroy.protocol.value.LaneRange;
 import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package io.corduroy.broker.destination;
 
-import io.corduroy.protocol.OverflowPolicy;
+import io.corduroy.protocol.destination.OverflowPolicy;
 
 /**
  * The ways in which a message asks for room, and what each does at a limit.

@@ -2,11 +2,11 @@ package io.corduroy.broker.destination;
 
 import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.broker.state.destination.MessageLoad;
-import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.DestinationSetting;
-import io.corduroy.protocol.DestinationSettings;
-import io.corduroy.protocol.InvalidArgumentException;
+import io.corduroy.protocol.admin.AdminColumn;
+import io.corduroy.protocol.destination.DestinationSetting;
+import io.corduroy.protocol.destination.DestinationSettings;
+import io.corduroy.protocol.value.InvalidArgumentException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -19,7 +19,7 @@ import io.corduroy.log.Admission;
 import io.corduroy.log.LogFullException;
 import io.corduroy.log.RecordBatch;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.value.LaneRange;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;

@@ -7,7 +7,7 @@ import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.broker.state.destination.Subscription;
-import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.value.ErrorCode;
 import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.Optional;

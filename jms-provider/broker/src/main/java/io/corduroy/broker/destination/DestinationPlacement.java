@@ -3,9 +3,9 @@ package io.corduroy.broker.destination;
 import io.corduroy.broker.port.PartitionEffects;
 import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.DestinationSettings;
-import io.corduroy.protocol.PartitionSet;
-import io.corduroy.protocol.QueueLayout;
+import io.corduroy.protocol.destination.DestinationSettings;
+import io.corduroy.protocol.destination.PartitionSet;
+import io.corduroy.protocol.destination.QueueLayout;
 
 /** Which partition a destination is placed on. */
 public final class DestinationPlacement {

@@ -1,7 +1,7 @@
 package io.corduroy.broker.index;
 
 import io.corduroy.broker.record.Varints;
-import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.value.LaneRange;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;

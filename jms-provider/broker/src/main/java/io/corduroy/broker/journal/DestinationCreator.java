@@ -4,11 +4,11 @@ import io.corduroy.broker.port.PartitionEffects;
 import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.DestinationSetting;
-import io.corduroy.protocol.DestinationSettings;
-import io.corduroy.protocol.InvalidArgumentException;
-import io.corduroy.protocol.QueueLayout;
+import io.corduroy.protocol.destination.DestinationSetting;
+import io.corduroy.protocol.destination.DestinationSettings;
+import io.corduroy.protocol.destination.QueueLayout;
 import io.corduroy.protocol.routing.TopicPattern;
+import io.corduroy.protocol.value.InvalidArgumentException;
 import java.util.Map;
 import java.util.Optional;
 

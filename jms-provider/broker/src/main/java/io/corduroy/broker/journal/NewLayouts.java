@@ -2,10 +2,10 @@ package io.corduroy.broker.journal;
 
 import io.corduroy.broker.port.PartitionEffects;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.DestinationSetting;
-import io.corduroy.protocol.MetadataImage;
-import io.corduroy.protocol.PartitionSet;
-import io.corduroy.protocol.QueueLayout;
+import io.corduroy.protocol.destination.DestinationSetting;
+import io.corduroy.protocol.destination.MetadataImage;
+import io.corduroy.protocol.destination.PartitionSet;
+import io.corduroy.protocol.destination.QueueLayout;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

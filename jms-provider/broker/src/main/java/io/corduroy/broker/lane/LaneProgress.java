@@ -1,7 +1,7 @@
 package io.corduroy.broker.lane;
 
-import io.corduroy.protocol.LaneRange;
-import io.corduroy.protocol.LaneRangeSet;
+import io.corduroy.protocol.value.LaneRange;
+import io.corduroy.protocol.value.LaneRangeSet;
 import java.util.BitSet;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;

@@ -1,7 +1,7 @@
 package io.corduroy.broker.port;
 
 import io.corduroy.broker.access.Subject;
-import io.corduroy.protocol.ProtocolVersion;
+import io.corduroy.protocol.value.ProtocolVersion;
 import java.util.Set;
 
 /** What a partition knows of a client. The components are those of {@code ClientInfo}. */

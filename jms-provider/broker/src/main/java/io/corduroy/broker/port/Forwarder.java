@@ -1,9 +1,9 @@
 package io.corduroy.broker.port;
 
-import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.admin.AdminRequest;
 import io.corduroy.protocol.operation.OperationCall;
+import io.corduroy.protocol.value.ErrorCode;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

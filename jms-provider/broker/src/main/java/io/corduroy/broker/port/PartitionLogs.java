@@ -1,7 +1,7 @@
 package io.corduroy.broker.port;
 
 import io.corduroy.log.PartitionLog;
-import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.value.LaneRange;
 
 /** The two logs of a partition. */
 public record PartitionLogs(PartitionLog durable, PartitionLog transientLog) {

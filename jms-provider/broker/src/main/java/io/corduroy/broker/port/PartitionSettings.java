@@ -2,7 +2,7 @@ package io.corduroy.broker.port;
 
 import io.corduroy.log.Durability;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.DestinationSettings;
+import io.corduroy.protocol.destination.DestinationSettings;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Predicate;

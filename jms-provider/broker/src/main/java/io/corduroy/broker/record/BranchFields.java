@@ -1,7 +1,7 @@
 package io.corduroy.broker.record;
 
-import io.corduroy.protocol.BranchId;
-import io.corduroy.protocol.BranchState;
+import io.corduroy.protocol.value.BranchId;
+import io.corduroy.protocol.value.BranchState;
 import java.nio.ByteBuffer;
 
 /** Encodes XA branches in records and checkpoints. */

@@ -1,6 +1,6 @@
 package io.corduroy.broker.record;
 
-import io.corduroy.protocol.DestinationSettings;
+import io.corduroy.protocol.destination.DestinationSettings;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;

@@ -1,8 +1,8 @@
 package io.corduroy.broker.record;
 
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.DestinationSettings;
-import io.corduroy.protocol.QueueLayout;
+import io.corduroy.protocol.destination.DestinationSettings;
+import io.corduroy.protocol.destination.QueueLayout;
 import io.corduroy.protocol.routing.TopicPattern;
 
 /** Which destinations can be deleted for being idle. */

@@ -3,7 +3,7 @@ package io.corduroy.broker.record;
 import io.corduroy.log.BatchDecoder;
 import io.corduroy.log.DecodedBatch;
 import io.corduroy.log.RecordBatch;
-import io.corduroy.protocol.Origin;
+import io.corduroy.protocol.destination.Origin;
 import io.corduroy.protocol.frame.ClientFrame.Send;
 import io.corduroy.protocol.message.EncodedMessage;
 import io.corduroy.protocol.message.KafkaBatchDecoder;

@@ -1,11 +1,11 @@
 package io.corduroy.broker.record;
 
-import io.corduroy.protocol.MessageIdentity;
-import io.corduroy.protocol.Origin;
-import io.corduroy.protocol.Times;
+import io.corduroy.protocol.destination.Origin;
 import io.corduroy.protocol.frame.ClientFrame.Send;
 import io.corduroy.protocol.message.ForeignHeader;
 import io.corduroy.protocol.stream.Streams;
+import io.corduroy.protocol.value.MessageIdentity;
+import io.corduroy.protocol.value.Times;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package io.corduroy.broker.record;
 
-import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.SubscriptionSpec;
+import io.corduroy.protocol.admin.AdminArgument;
+import io.corduroy.protocol.destination.SubscriptionSpec;
 import java.nio.ByteBuffer;
 import java.util.Collections;
 import java.util.Map;

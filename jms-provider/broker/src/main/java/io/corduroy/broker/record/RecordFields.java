@@ -1,9 +1,9 @@
 package io.corduroy.broker.record;
 
-import io.corduroy.protocol.DestinationSettings;
-import io.corduroy.protocol.InvalidArgumentException;
-import io.corduroy.protocol.LaneRange;
-import io.corduroy.protocol.SubscriptionSpec;
+import io.corduroy.protocol.destination.DestinationSettings;
+import io.corduroy.protocol.destination.SubscriptionSpec;
+import io.corduroy.protocol.value.InvalidArgumentException;
+import io.corduroy.protocol.value.LaneRange;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

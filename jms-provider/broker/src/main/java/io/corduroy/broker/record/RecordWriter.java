@@ -1,12 +1,12 @@
 package io.corduroy.broker.record;
 
-import io.corduroy.protocol.BranchId;
-import io.corduroy.protocol.BranchState;
-import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.LaneRange;
-import io.corduroy.protocol.SubscriptionSpec;
+import io.corduroy.protocol.destination.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame.Send;
+import io.corduroy.protocol.value.BranchId;
+import io.corduroy.protocol.value.BranchState;
+import io.corduroy.protocol.value.ClientInstanceId;
+import io.corduroy.protocol.value.LaneRange;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.List;

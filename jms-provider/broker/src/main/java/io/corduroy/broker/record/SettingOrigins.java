@@ -1,8 +1,8 @@
 package io.corduroy.broker.record;
 
-import io.corduroy.protocol.DestinationSetting;
-import io.corduroy.protocol.InvalidArgumentException;
-import io.corduroy.protocol.SettingTable;
+import io.corduroy.protocol.destination.DestinationSetting;
+import io.corduroy.protocol.destination.SettingTable;
+import io.corduroy.protocol.value.InvalidArgumentException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

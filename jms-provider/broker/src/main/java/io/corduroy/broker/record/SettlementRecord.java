@@ -1,6 +1,6 @@
 package io.corduroy.broker.record;
 
-import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.value.LaneRange;
 import java.nio.ByteBuffer;
 import java.util.List;
 

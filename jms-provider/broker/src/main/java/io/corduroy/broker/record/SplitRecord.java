@@ -1,9 +1,9 @@
 package io.corduroy.broker.record;
 
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.DestinationSettings;
-import io.corduroy.protocol.MetadataImage;
-import io.corduroy.protocol.QueueLayout;
+import io.corduroy.protocol.destination.DestinationSettings;
+import io.corduroy.protocol.destination.MetadataImage;
+import io.corduroy.protocol.destination.QueueLayout;
 import io.corduroy.protocol.routing.TopicPattern;
 import java.nio.ByteBuffer;
 import java.util.List;

@@ -15,7 +15,7 @@ import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.broker.state.destination.Subscription;
 import io.corduroy.log.RecordBatch;
 import io.corduroy.log.SegmentInfo;
-import io.corduroy.protocol.ReplayPoint;
+import io.corduroy.protocol.admin.ReplayPoint;
 import java.util.ArrayList;
 import java.util.List;
 

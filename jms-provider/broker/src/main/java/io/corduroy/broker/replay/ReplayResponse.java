@@ -1,6 +1,6 @@
 package io.corduroy.broker.replay;
 
-import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.value.ErrorCode;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;

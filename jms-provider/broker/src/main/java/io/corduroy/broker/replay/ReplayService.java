@@ -7,9 +7,9 @@ import io.corduroy.broker.port.LeaderTask;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.destination.Subscription;
 import io.corduroy.log.PartitionLog;
-import io.corduroy.protocol.AdminArgument;
-import io.corduroy.protocol.AdminRequest;
-import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.admin.AdminArgument;
+import io.corduroy.protocol.admin.AdminRequest;
+import io.corduroy.protocol.value.ErrorCode;
 import java.util.function.Consumer;
 
 /** Rewind, fork and trace on the leader of a partition. */

@@ -1,7 +1,7 @@
 package io.corduroy.broker.schedule;
 
 import io.corduroy.broker.record.RelocatedRecord;
-import io.corduroy.protocol.ClientInstanceId;
+import io.corduroy.protocol.value.ClientInstanceId;
 import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
 

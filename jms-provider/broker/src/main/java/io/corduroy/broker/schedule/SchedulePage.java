@@ -2,7 +2,7 @@ package io.corduroy.broker.schedule;
 
 import io.corduroy.broker.record.Varints;
 import io.corduroy.broker.schedule.DelayedMessage.Sender;
-import io.corduroy.protocol.ClientInstanceId;
+import io.corduroy.protocol.value.ClientInstanceId;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -4,8 +4,8 @@ import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.port.LogKind;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.destination.Destination;
-import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.frame.ClientFrame.Send;
+import io.corduroy.protocol.value.LaneRange;
 
 /** Chooses the log and the lane of a send. */
 final class LogChoice {

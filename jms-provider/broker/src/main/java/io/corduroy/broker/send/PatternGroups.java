@@ -4,7 +4,7 @@ import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.QueueLayout;
+import io.corduroy.protocol.destination.QueueLayout;
 import io.corduroy.protocol.frame.ClientFrame.Send;
 import io.corduroy.protocol.routing.TopicPattern;
 import java.util.HashSet;

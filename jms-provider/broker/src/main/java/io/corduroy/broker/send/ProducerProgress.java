@@ -4,7 +4,7 @@ import io.corduroy.broker.collection.CountMap;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.client.ProducerSequences;
 import io.corduroy.broker.state.message.LargeMessage;
-import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.value.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

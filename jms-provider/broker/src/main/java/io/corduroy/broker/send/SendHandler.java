@@ -28,13 +28,13 @@ import io.corduroy.broker.state.duplicate.SentId;
 import io.corduroy.broker.transaction.TransactionHandler;
 import io.corduroy.log.Durability;
 import io.corduroy.log.LogFullException;
-import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ClientFrame.OpenProducer;
 import io.corduroy.protocol.frame.ClientFrame.Send;
 import io.corduroy.protocol.frame.ClientFrame.SendChunk;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.message.ForeignHeader;
+import io.corduroy.protocol.value.ErrorCode;
 import org.jspecify.annotations.Nullable;
 
 /** Opens producers, and validates, deduplicates, appends and confirms their sends. */

@@ -1,6 +1,6 @@
 package io.corduroy.broker.send;
 
-import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.value.ErrorCode;
 
 /** Why a send, a chunk or a batch is rejected. */
 record SendRefusal(ErrorCode code, String text) {}

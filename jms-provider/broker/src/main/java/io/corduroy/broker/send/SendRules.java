@@ -5,11 +5,11 @@ import io.corduroy.broker.destination.DestinationPlacement;
 import io.corduroy.broker.destination.WildcardTopics;
 import io.corduroy.broker.record.MessageRecord;
 import io.corduroy.broker.state.destination.Destination;
-import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.frame.ClientFrame.Send;
 import io.corduroy.protocol.message.EncodedMessage;
 import io.corduroy.protocol.message.MessageKey;
 import io.corduroy.protocol.routing.TopicPattern;
+import io.corduroy.protocol.value.ErrorCode;
 import org.jspecify.annotations.Nullable;
 
 /** The rules for a producer's send, beyond those of {@link SendChecks}. */

@@ -2,9 +2,9 @@ package io.corduroy.broker.settings;
 
 import io.corduroy.broker.record.SettingOrigins;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.DestinationSetting;
-import io.corduroy.protocol.DestinationSettings;
-import io.corduroy.protocol.SettingTable;
+import io.corduroy.protocol.destination.DestinationSetting;
+import io.corduroy.protocol.destination.DestinationSettings;
+import io.corduroy.protocol.destination.SettingTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -3,11 +3,11 @@ package io.corduroy.broker.settings;
 import io.corduroy.broker.port.PartitionSettings;
 import io.corduroy.broker.record.IdleSettings;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.DestinationSetting;
-import io.corduroy.protocol.DestinationSettings;
-import io.corduroy.protocol.DestinationType;
-import io.corduroy.protocol.KafkaConfig;
-import io.corduroy.protocol.SettingTable;
+import io.corduroy.protocol.destination.DestinationSetting;
+import io.corduroy.protocol.destination.DestinationSettings;
+import io.corduroy.protocol.destination.DestinationType;
+import io.corduroy.protocol.destination.KafkaConfig;
+import io.corduroy.protocol.destination.SettingTable;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -3,7 +3,7 @@ package io.corduroy.broker.split;
 import io.corduroy.broker.state.OriginResolver;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.kafka.JoinedProducer;
-import io.corduroy.protocol.BranchId;
+import io.corduroy.protocol.value.BranchId;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;

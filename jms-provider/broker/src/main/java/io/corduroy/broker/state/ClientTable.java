@@ -7,7 +7,7 @@ import io.corduroy.broker.state.client.EarlyRegistrations;
 import io.corduroy.broker.state.client.NumberAllocator;
 import io.corduroy.broker.state.client.ProducerSequences;
 import io.corduroy.broker.state.message.LaneStore;
-import io.corduroy.protocol.ClientInstanceId;
+import io.corduroy.protocol.value.ClientInstanceId;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Map;

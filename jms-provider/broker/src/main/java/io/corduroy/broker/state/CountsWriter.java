@@ -7,7 +7,7 @@ import io.corduroy.broker.state.checkpoint.ItemType;
 import io.corduroy.broker.state.checkpoint.ItemWriter;
 import io.corduroy.broker.state.checkpoint.SnapshotPart;
 import io.corduroy.broker.tuning.Tuning;
-import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.value.LaneRange;
 import java.util.Arrays;
 
 /** Writes a subscription's delivery counts, in the order of their keys, as items of a {@link StateWriter}. */

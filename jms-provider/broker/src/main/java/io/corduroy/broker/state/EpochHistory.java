@@ -5,7 +5,7 @@ import io.corduroy.broker.state.checkpoint.ItemType;
 import io.corduroy.broker.state.checkpoint.ItemWriter;
 import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.broker.tuning.Tuning;
-import io.corduroy.protocol.LogPoint;
+import io.corduroy.protocol.value.LogPoint;
 import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.NavigableMap;

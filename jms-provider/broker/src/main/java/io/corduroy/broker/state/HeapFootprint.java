@@ -10,8 +10,8 @@ import io.corduroy.broker.state.destination.Subscription;
 import io.corduroy.broker.state.message.LaneStore;
 import io.corduroy.broker.state.message.LargeMessage;
 import io.corduroy.broker.state.transaction.Transaction;
-import io.corduroy.protocol.LaneRange;
-import io.corduroy.protocol.SubscriptionSpec;
+import io.corduroy.protocol.destination.SubscriptionSpec;
+import io.corduroy.protocol.value.LaneRange;
 
 /**
  * Estimates the heap that a state takes, by kind. The estimates include the leader's dispatch state and the snapshots

@@ -13,9 +13,9 @@ import io.corduroy.broker.state.message.LargeMessages;
 import io.corduroy.broker.state.message.StateListener;
 import io.corduroy.broker.state.transaction.Transaction;
 import io.corduroy.log.RecordBatch;
-import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.message.DuplicateDetection;
 import io.corduroy.protocol.message.ForeignHeader;
+import io.corduroy.protocol.value.LaneRange;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 

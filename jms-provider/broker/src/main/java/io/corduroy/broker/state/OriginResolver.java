@@ -7,7 +7,7 @@ import io.corduroy.broker.record.MoveReason;
 import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.broker.state.destination.RelayDirection;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.Origin;
+import io.corduroy.protocol.destination.Origin;
 import io.corduroy.protocol.routing.TopicPattern;
 import io.corduroy.protocol.stream.Streams;
 import java.util.Optional;

@@ -13,7 +13,7 @@ import io.corduroy.broker.state.message.LargeMessages;
 import io.corduroy.broker.state.message.RecordReferences;
 import io.corduroy.broker.state.transaction.Transaction;
 import io.corduroy.log.RecordBatch;
-import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.value.LaneRange;
 import java.util.Objects;
 import java.util.function.BiPredicate;
 import java.util.function.LongConsumer;

@@ -12,7 +12,7 @@ import io.corduroy.broker.state.checkpoint.ItemWriter;
 import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.broker.state.destination.Subscription;
 import io.corduroy.broker.state.message.Replay;
-import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.value.LaneRange;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

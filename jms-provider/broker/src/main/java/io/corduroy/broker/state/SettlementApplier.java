@@ -12,7 +12,7 @@ import io.corduroy.broker.state.message.MoveApplier;
 import io.corduroy.broker.state.message.StateListener;
 import io.corduroy.broker.state.transaction.Transaction;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.value.LaneRange;
 import java.nio.ByteBuffer;
 import java.util.List;
 

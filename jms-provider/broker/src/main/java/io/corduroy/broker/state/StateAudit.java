@@ -14,7 +14,7 @@ import io.corduroy.broker.state.destination.Subscription;
 import io.corduroy.broker.state.message.LargeMessages;
 import io.corduroy.broker.state.message.LostBodies;
 import io.corduroy.log.PartitionLog;
-import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.value.LaneRange;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;

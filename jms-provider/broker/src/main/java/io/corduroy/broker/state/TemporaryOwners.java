@@ -1,8 +1,8 @@
 package io.corduroy.broker.state;
 
 import io.corduroy.broker.state.duplicate.DuplicateId;
-import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.value.ClientInstanceId;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -13,8 +13,8 @@ import io.corduroy.broker.state.checkpoint.ItemWriter;
 import io.corduroy.broker.state.duplicate.SenderId;
 import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.broker.tuning.Tuning;
-import io.corduroy.protocol.LaneRange;
-import io.corduroy.protocol.MessageIdentity;
+import io.corduroy.protocol.value.LaneRange;
+import io.corduroy.protocol.value.MessageIdentity;
 import java.nio.ByteBuffer;
 import java.util.List;
 

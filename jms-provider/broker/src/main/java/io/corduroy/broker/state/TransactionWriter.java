@@ -9,7 +9,7 @@ import io.corduroy.broker.state.transaction.Transaction;
 import io.corduroy.broker.state.transaction.Transaction.Acknowledgment;
 import io.corduroy.broker.tuning.Tuning;
 import io.corduroy.log.CheckpointState.Sink;
-import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.value.LaneRange;
 import java.io.IOException;
 import java.util.List;
 

@@ -3,7 +3,7 @@ package io.corduroy.broker.storage;
 import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.destination.Destination;
-import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.value.LaneRange;
 import java.util.Map;
 import java.util.TreeMap;
 import org.slf4j.Logger;

@@ -1,8 +1,8 @@
 package io.corduroy.broker.stream;
 
 import io.corduroy.broker.record.MessageRecord;
-import io.corduroy.protocol.MessageIdentity;
 import io.corduroy.protocol.stream.StreamCursor;
+import io.corduroy.protocol.value.MessageIdentity;
 import java.nio.ByteBuffer;
 
 /** Packs messages into one response, in the format of {@link StreamCursor}. */

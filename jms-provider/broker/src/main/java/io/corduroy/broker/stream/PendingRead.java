@@ -4,8 +4,8 @@ import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.broker.state.selector.SelectorProgress;
 import io.corduroy.log.RecordBatch;
-import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.frame.ClientFrame;
+import io.corduroy.protocol.value.ClientInstanceId;
 import io.corduroy.selector.Selector;
 import org.jspecify.annotations.Nullable;
 

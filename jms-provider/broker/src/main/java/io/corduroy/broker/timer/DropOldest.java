@@ -15,7 +15,7 @@ import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.broker.state.destination.MessageLoad;
 import io.corduroy.broker.state.destination.Subscription;
 import io.corduroy.broker.tuning.Threshold;
-import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.value.LaneRange;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;

@@ -12,7 +12,7 @@ import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.broker.state.destination.Subscription;
 import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.value.LaneRange;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;

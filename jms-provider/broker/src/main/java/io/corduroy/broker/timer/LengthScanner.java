@@ -10,7 +10,7 @@ import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.log.RecordBatch;
-import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.value.LaneRange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

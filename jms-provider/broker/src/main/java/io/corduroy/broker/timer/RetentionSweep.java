@@ -6,8 +6,8 @@ import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.broker.storage.EarlyDiscards;
 import io.corduroy.broker.tuning.Threshold;
-import io.corduroy.protocol.DestinationSettings;
-import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.destination.DestinationSettings;
+import io.corduroy.protocol.value.LaneRange;
 import java.util.Arrays;
 
 /**

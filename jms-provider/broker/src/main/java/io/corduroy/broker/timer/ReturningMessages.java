@@ -1,8 +1,8 @@
 package io.corduroy.broker.timer;
 
 import io.corduroy.broker.state.destination.Subscription;
-import io.corduroy.protocol.LaneRange;
-import io.corduroy.protocol.LaneRangeSet;
+import io.corduroy.protocol.value.LaneRange;
+import io.corduroy.protocol.value.LaneRangeSet;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

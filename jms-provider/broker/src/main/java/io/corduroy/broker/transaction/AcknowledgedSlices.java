@@ -3,7 +3,7 @@ package io.corduroy.broker.transaction;
 import io.corduroy.broker.attachment.TransactionDraft.HeldBefore;
 import io.corduroy.broker.attachment.WorkQueue;
 import io.corduroy.broker.delivery.SubscriptionDelivery;
-import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.value.LaneRange;
 import java.util.ArrayList;
 import java.util.List;
 

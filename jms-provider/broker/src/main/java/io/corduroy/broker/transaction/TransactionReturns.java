@@ -13,7 +13,7 @@ import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.destination.Subscription;
 import io.corduroy.broker.state.transaction.Transaction;
 import io.corduroy.broker.timer.RedeliveryHandler;
-import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.value.LaneRange;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

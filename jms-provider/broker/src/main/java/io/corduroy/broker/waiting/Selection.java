@@ -1,6 +1,6 @@
 package io.corduroy.broker.waiting;
 
-import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.value.LaneRange;
 import io.corduroy.selector.Selector;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.corduroy.broker.waiting;
 
 import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.tuning.Threshold;
-import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.value.LaneRange;
 import io.corduroy.selector.MessageView;
 import io.corduroy.selector.RequiredValues;
 import io.corduroy.selector.Selector;

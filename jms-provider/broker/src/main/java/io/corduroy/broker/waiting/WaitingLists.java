@@ -8,7 +8,7 @@ import io.corduroy.broker.state.selector.SelectorView;
 import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.broker.waiting.ReadCursors.Cursor;
 import io.corduroy.broker.waiting.Selection.InLane;
-import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.value.LaneRange;
 import io.corduroy.selector.Selector;
 import io.corduroy.selector.SelectorTable;
 import java.util.List;

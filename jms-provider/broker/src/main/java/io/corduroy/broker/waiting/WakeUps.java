@@ -3,7 +3,7 @@ package io.corduroy.broker.waiting;
 import static io.corduroy.broker.waiting.WaitingList.NONE;
 
 import io.corduroy.broker.waiting.Selection.InLane;
-import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.value.LaneRange;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.function.IntFunction;

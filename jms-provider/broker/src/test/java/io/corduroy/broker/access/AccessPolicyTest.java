@@ -3,9 +3,9 @@ package io.corduroy.broker.access;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.admin.AdminRequest;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

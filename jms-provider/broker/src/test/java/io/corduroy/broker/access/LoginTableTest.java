@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.corduroy.broker.access.LoginTable.Change;
-import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
-import io.corduroy.protocol.InvalidArgumentException;
+import io.corduroy.protocol.admin.AdminRequest;
+import io.corduroy.protocol.value.InvalidArgumentException;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;

@@ -3,9 +3,9 @@ package io.corduroy.broker.access;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
-import io.corduroy.protocol.InvalidArgumentException;
+import io.corduroy.protocol.admin.AdminRequest;
+import io.corduroy.protocol.value.InvalidArgumentException;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

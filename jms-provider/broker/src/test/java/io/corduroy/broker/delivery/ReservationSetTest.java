@@ -3,11 +3,11 @@ package io.corduroy.broker.delivery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.broker.tuning.Tuning;
-import io.corduroy.protocol.ClientInstanceId;
-import io.corduroy.protocol.LaneRange;
-import io.corduroy.protocol.LaneRangeSet;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer.Mode;
 import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.value.ClientInstanceId;
+import io.corduroy.protocol.value.LaneRange;
+import io.corduroy.protocol.value.LaneRangeSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.SplittableRandom;

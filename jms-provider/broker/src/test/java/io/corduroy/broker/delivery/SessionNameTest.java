@@ -2,7 +2,7 @@ package io.corduroy.broker.delivery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.corduroy.protocol.ClientInstanceId;
+import io.corduroy.protocol.value.ClientInstanceId;
 import org.junit.jupiter.api.Test;
 
 class SessionNameTest {

@@ -3,7 +3,7 @@ package io.corduroy.broker.index;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.broker.tuning.Tuning;
-import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.value.LaneRange;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,8 +2,8 @@ package io.corduroy.broker.record;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.corduroy.protocol.LaneRange;
-import io.corduroy.protocol.SubscriptionSpec;
+import io.corduroy.protocol.destination.SubscriptionSpec;
+import io.corduroy.protocol.value.LaneRange;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.List;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.log.CheckpointState.Sink;
 import io.corduroy.log.KeptEntry;
-import io.corduroy.protocol.ClientInstanceId;
+import io.corduroy.protocol.value.ClientInstanceId;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

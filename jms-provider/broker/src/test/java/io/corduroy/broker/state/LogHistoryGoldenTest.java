@@ -8,7 +8,7 @@ import io.corduroy.broker.state.destination.DeletedSources;
 import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.broker.tuning.Tuning;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.LogPoint;
+import io.corduroy.protocol.value.LogPoint;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.function.Consumer;

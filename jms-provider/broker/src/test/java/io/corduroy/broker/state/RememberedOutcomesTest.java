@@ -6,9 +6,9 @@ import io.corduroy.broker.record.Varints;
 import io.corduroy.broker.state.message.LiveRecordCounter;
 import io.corduroy.broker.state.transaction.TransactionName;
 import io.corduroy.broker.state.transaction.XaBranchTable;
-import io.corduroy.protocol.BranchId;
-import io.corduroy.protocol.BranchState;
-import io.corduroy.protocol.ClientInstanceId;
+import io.corduroy.protocol.value.BranchId;
+import io.corduroy.protocol.value.BranchState;
+import io.corduroy.protocol.value.ClientInstanceId;
 import java.nio.ByteBuffer;
 import org.junit.jupiter.api.Test;
 

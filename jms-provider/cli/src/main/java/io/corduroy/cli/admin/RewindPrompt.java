@@ -2,10 +2,10 @@ package io.corduroy.cli.admin;
 
 import io.corduroy.cli.command.ConfirmationPrompt;
 import io.corduroy.client.AdminConnection;
-import io.corduroy.protocol.AdminArgument;
-import io.corduroy.protocol.AdminColumn;
-import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
+import io.corduroy.protocol.admin.AdminArgument;
+import io.corduroy.protocol.admin.AdminColumn;
+import io.corduroy.protocol.admin.AdminRequest;
 import jakarta.jms.JMSException;
 import java.util.LinkedHashMap;
 import java.util.Map;

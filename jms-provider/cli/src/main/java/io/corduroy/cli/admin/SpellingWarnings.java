@@ -2,7 +2,7 @@ package io.corduroy.cli.admin;
 
 import io.corduroy.cli.command.DestinationArgument;
 import io.corduroy.cli.message.StreamRead;
-import io.corduroy.protocol.DestinationSpelling;
+import io.corduroy.protocol.admin.DestinationSpelling;
 import io.corduroy.server.text.Printable;
 import java.util.Locale;
 import java.util.Optional;

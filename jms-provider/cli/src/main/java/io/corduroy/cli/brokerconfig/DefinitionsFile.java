@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import io.corduroy.cli.definitions.Definitions;
 import io.corduroy.cli.definitions.DefinitionsReader;
 import io.corduroy.cli.definitions.DefinitionsWriter;
-import io.corduroy.protocol.InvalidArgumentException;
+import io.corduroy.protocol.value.InvalidArgumentException;
 import io.corduroy.server.config.ConfigException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package io.corduroy.cli.brokerconfig;
 
-import io.corduroy.protocol.DestinationSetting;
-import io.corduroy.protocol.DestinationSettings;
-import io.corduroy.protocol.DestinationType;
-import io.corduroy.protocol.SettingTable;
+import io.corduroy.protocol.destination.DestinationSetting;
+import io.corduroy.protocol.destination.DestinationSettings;
+import io.corduroy.protocol.destination.DestinationType;
+import io.corduroy.protocol.destination.SettingTable;
 import io.corduroy.server.config.ConfigException;
 import io.corduroy.server.config.LiteralCheck;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.corduroy.cli.cluster;
 
-import io.corduroy.protocol.AdminColumn;
+import io.corduroy.protocol.admin.AdminColumn;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -20,8 +20,6 @@ public record LoadSample(long atMs, List<Map<String, String>> logs) {
                 .sorted(Comparator.comparingLong(AdminColumn.PARTITION::numberIn))
                 .toList();
     }
-
-    
 
     /** Counters start again at an election or restart. */
     boolean continues(LoadSample earlier) {

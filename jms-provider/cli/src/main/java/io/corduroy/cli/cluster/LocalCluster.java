@@ -3,7 +3,7 @@ package io.corduroy.cli.cluster;
 import io.corduroy.cli.command.CommandFailure;
 import io.corduroy.cli.command.ExitCode;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.MetadataImage;
+import io.corduroy.protocol.destination.MetadataImage;
 import io.corduroy.transport.LocalPorts;
 import java.io.IOException;
 import java.nio.file.Files;

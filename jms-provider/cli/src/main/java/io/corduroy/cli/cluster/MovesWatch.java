@@ -1,8 +1,8 @@
 package io.corduroy.cli.cluster;
 
 import io.corduroy.client.AdminConnection;
-import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminVerb;
+import io.corduroy.protocol.admin.AdminColumn;
 import jakarta.jms.JMSException;
 import java.io.PrintWriter;
 import java.util.List;

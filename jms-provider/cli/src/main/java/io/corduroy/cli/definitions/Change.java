@@ -1,6 +1,6 @@
 package io.corduroy.cli.definitions;
 
-import io.corduroy.protocol.AdminRequest;
+import io.corduroy.protocol.admin.AdminRequest;
 import java.util.Optional;
 
 /**

@@ -2,10 +2,10 @@ package io.corduroy.cli.definitions;
 
 import io.corduroy.broker.access.AccessPolicy;
 import io.corduroy.broker.access.PolicyEdits;
-import io.corduroy.protocol.AdminRequest;
-import io.corduroy.protocol.InvalidArgumentException;
+import io.corduroy.protocol.admin.AdminRequest;
 import io.corduroy.protocol.routing.Binding;
 import io.corduroy.protocol.routing.TopicPattern;
+import io.corduroy.protocol.value.InvalidArgumentException;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;

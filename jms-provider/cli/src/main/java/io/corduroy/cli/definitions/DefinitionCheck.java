@@ -1,10 +1,10 @@
 package io.corduroy.cli.definitions;
 
-import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.DestinationSettings;
-import io.corduroy.protocol.InvalidArgumentException;
-import io.corduroy.protocol.QueueLayout;
+import io.corduroy.protocol.admin.AdminRequest;
+import io.corduroy.protocol.destination.DestinationSettings;
+import io.corduroy.protocol.destination.QueueLayout;
+import io.corduroy.protocol.value.InvalidArgumentException;
 import io.corduroy.selector.Selector;
 import io.corduroy.selector.SelectorException;
 import java.util.Map;

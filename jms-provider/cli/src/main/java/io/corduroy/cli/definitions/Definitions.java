@@ -1,6 +1,6 @@
 package io.corduroy.cli.definitions;
 
-import io.corduroy.protocol.VerbSpec;
+import io.corduroy.protocol.admin.VerbSpec;
 import java.util.List;
 import java.util.Optional;
 

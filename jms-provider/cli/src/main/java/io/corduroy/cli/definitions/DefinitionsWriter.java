@@ -1,7 +1,7 @@
 package io.corduroy.cli.definitions;
 
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
-import io.corduroy.protocol.VerbSpec;
+import io.corduroy.protocol.admin.VerbSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,12 +1,12 @@
 package io.corduroy.cli.definitions;
 
 import io.corduroy.client.AdminConnection;
-import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.DestinationSetting;
-import io.corduroy.protocol.QueueLayout;
-import io.corduroy.protocol.VerbSpec;
+import io.corduroy.protocol.admin.AdminArgument;
+import io.corduroy.protocol.admin.VerbSpec;
+import io.corduroy.protocol.destination.DestinationSetting;
+import io.corduroy.protocol.destination.QueueLayout;
 import io.corduroy.protocol.routing.Binding;
 import io.corduroy.protocol.routing.TopicPattern;
 import io.corduroy.protocol.routing.VirtualQueue;

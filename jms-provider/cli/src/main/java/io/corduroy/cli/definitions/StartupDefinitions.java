@@ -1,9 +1,9 @@
 package io.corduroy.cli.definitions;
 
 import io.corduroy.client.engine.Completion;
-import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
-import io.corduroy.protocol.InvalidArgumentException;
+import io.corduroy.protocol.admin.AdminRequest;
+import io.corduroy.protocol.value.InvalidArgumentException;
 import io.corduroy.server.admin.AdminAuthorizer;
 import io.corduroy.server.admin.AdminService;
 import io.corduroy.server.admin.StartupImport;

@@ -1,8 +1,8 @@
 package io.corduroy.cli.output;
 
 import io.corduroy.client.AdminConnection;
-import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminVerb;
+import io.corduroy.protocol.admin.AdminColumn;
 import io.corduroy.server.health.ProblemKind;
 import io.corduroy.server.text.Printable;
 import jakarta.jms.JMSException;

@@ -1,8 +1,8 @@
 package io.corduroy.cli.output;
 
-import io.corduroy.protocol.AdminArgument;
-import io.corduroy.protocol.AdminColumn;
-import io.corduroy.protocol.DestinationSetting;
+import io.corduroy.protocol.admin.AdminArgument;
+import io.corduroy.protocol.admin.AdminColumn;
+import io.corduroy.protocol.destination.DestinationSetting;
 import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -5,8 +5,8 @@ import static io.corduroy.cli.transfer.JmsBridge.get;
 
 import io.corduroy.artemis.message.CoreMessageConverter;
 import io.corduroy.artemis.message.CoreNames;
-import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.message.BodyType;
+import io.corduroy.protocol.value.ErrorCode;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;

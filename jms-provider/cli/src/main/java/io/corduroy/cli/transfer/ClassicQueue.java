@@ -3,9 +3,9 @@ package io.corduroy.cli.transfer;
 import static io.corduroy.cli.transfer.JmsBridge.call;
 import static io.corduroy.cli.transfer.JmsBridge.get;
 
-import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.message.BodyType;
 import io.corduroy.protocol.message.SenderProperties;
+import io.corduroy.protocol.value.ErrorCode;
 import jakarta.jms.BytesMessage;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;

@@ -2,7 +2,7 @@ package io.corduroy.cli.transfer;
 
 import io.corduroy.cli.command.CommandFailure;
 import io.corduroy.cli.command.ExitCode;
-import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.value.ErrorCode;
 import io.corduroy.server.text.Printable;
 import jakarta.jms.JMSException;
 import java.io.IOException;

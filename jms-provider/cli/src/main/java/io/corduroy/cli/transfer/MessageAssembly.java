@@ -6,7 +6,7 @@ import io.corduroy.client.message.CorduroyStreamMessage;
 import io.corduroy.client.message.MessageDecoder;
 import io.corduroy.client.message.ObjectAllowList;
 import io.corduroy.client.message.ProviderHeaders;
-import io.corduroy.protocol.Origin;
+import io.corduroy.protocol.destination.Origin;
 import io.corduroy.protocol.message.BodyType;
 import io.corduroy.protocol.message.DuplicateDetection;
 import io.corduroy.protocol.message.EncodedMessage;

@@ -1,7 +1,7 @@
 package io.corduroy.cli.transfer;
 
-import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.message.DuplicateDetection;
+import io.corduroy.protocol.value.ErrorCode;
 import io.corduroy.server.text.Printable;
 import jakarta.jms.JMSException;
 import jakarta.jms.MessageFormatException;

@@ -1,7 +1,7 @@
 package io.corduroy.cli.transfer;
 
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.Origin;
+import io.corduroy.protocol.destination.Origin;
 import io.corduroy.protocol.message.BodyType;
 import jakarta.jms.Message;
 import java.io.Closeable;

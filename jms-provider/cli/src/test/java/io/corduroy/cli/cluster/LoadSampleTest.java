@@ -42,8 +42,6 @@ class LoadSampleTest {
                 .isFalse();
     }
 
-    
-
     @Test
     void sumsProducersAndDividesPartitionedDestinations() {
         var toWide = Map.of("kind", "queue", "name", "wide", "send-rate", "30.0");

@@ -7,7 +7,7 @@ import io.corduroy.cli.CommandRun;
 import io.corduroy.cli.SecuredNode;
 import io.corduroy.cli.command.ExitCode;
 import io.corduroy.client.CorduroyConnectionFactory;
-import io.corduroy.protocol.DestinationSetting;
+import io.corduroy.protocol.destination.DestinationSetting;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
 import jakarta.jms.Session;

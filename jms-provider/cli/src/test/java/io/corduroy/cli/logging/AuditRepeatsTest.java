@@ -8,7 +8,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.encoder.EchoEncoder;
 import ch.qos.logback.core.read.ListAppender;
 import io.corduroy.broker.access.AuditLog;
-import io.corduroy.protocol.DestinationSetting;
+import io.corduroy.protocol.destination.DestinationSetting;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package io.corduroy.cli.output;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.corduroy.protocol.AdminColumn;
+import io.corduroy.protocol.admin.AdminColumn;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.LinkedHashMap;

@@ -12,7 +12,7 @@ import io.corduroy.client.spi.MessagingDomain;
 import io.corduroy.client.url.FactoryArguments;
 import io.corduroy.client.url.ForeignUrls;
 import io.corduroy.client.url.UrlText;
-import io.corduroy.protocol.BooleanText;
+import io.corduroy.protocol.value.BooleanText;
 import jakarta.jms.Connection;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.ExceptionListener;

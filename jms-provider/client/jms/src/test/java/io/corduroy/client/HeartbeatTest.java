@@ -2,13 +2,13 @@ package io.corduroy.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.corduroy.protocol.MetadataImage;
-import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.codec.ProtocolCodec;
+import io.corduroy.protocol.destination.MetadataImage;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.Frame;
 import io.corduroy.protocol.frame.Heartbeat;
 import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.value.ProtocolVersion;
 import io.corduroy.transport.CloseReason;
 import io.corduroy.transport.Link;
 import io.corduroy.transport.LinkHandler;

@@ -1,7 +1,7 @@
 package io.corduroy.amqp;
 
 import io.corduroy.client.engine.Failure;
-import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.value.ErrorCode;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import org.apache.qpid.protonj2.types.Symbol;

@@ -7,7 +7,7 @@ import io.corduroy.gateway.Gateway;
 import io.corduroy.gateway.GatewayCredentials;
 import io.corduroy.gateway.LoginRequest;
 import io.corduroy.gateway.StreamSocket;
-import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.value.ErrorCode;
 import io.corduroy.transport.Link;
 import java.nio.ByteBuffer;
 import java.util.Map;

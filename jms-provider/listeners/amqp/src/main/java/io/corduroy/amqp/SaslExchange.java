@@ -4,7 +4,7 @@ import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
 import io.corduroy.gateway.GatewayCredentials;
 import io.corduroy.gateway.LoginRequest;
-import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.value.ErrorCode;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Consumer;

@@ -14,7 +14,7 @@ import io.corduroy.gateway.OutcomeJoiner;
 import io.corduroy.gateway.Receiver;
 import io.corduroy.gateway.RollbackRedelivery;
 import io.corduroy.gateway.UnsettledMessage;
-import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.value.ErrorCode;
 import io.corduroy.server.partition.LoopTasks;
 import jakarta.jms.JMSException;
 import java.io.IOException;

@@ -7,7 +7,7 @@ import io.corduroy.client.engine.Failure;
 import io.corduroy.client.engine.Nothing;
 import io.corduroy.gateway.OutcomeJoiner;
 import io.corduroy.gateway.UnsettledMessage;
-import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.value.ErrorCode;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

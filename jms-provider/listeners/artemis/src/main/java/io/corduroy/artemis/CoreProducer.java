@@ -12,7 +12,7 @@ import io.corduroy.gateway.GatewayTransaction;
 import io.corduroy.gateway.OutboundMessage;
 import io.corduroy.gateway.Sender;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.value.ErrorCode;
 import io.corduroy.transport.codec.MalformedFrameException;
 import jakarta.jms.JMSException;
 import java.nio.ByteBuffer;

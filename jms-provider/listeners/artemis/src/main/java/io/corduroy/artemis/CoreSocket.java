@@ -8,7 +8,7 @@ import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
 import io.corduroy.gateway.Gateway;
 import io.corduroy.gateway.StreamSocket;
-import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.value.ErrorCode;
 import io.corduroy.server.partition.LoopTasks;
 import io.corduroy.server.trace.FrameText;
 import io.corduroy.server.trace.FrameTrace;

@@ -4,7 +4,7 @@ import io.corduroy.artemis.message.CoreMessageConverter;
 import io.corduroy.artemis.wire.CoreWireMessage;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
-import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.value.ErrorCode;
 import io.corduroy.server.partition.LoopTasks;
 import io.corduroy.transport.codec.MalformedFrameException;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.corduroy.artemis;
 
-import io.corduroy.protocol.BranchId;
+import io.corduroy.protocol.value.BranchId;
 import io.corduroy.server.partition.LoopTasks;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -5,7 +5,7 @@ import io.corduroy.artemis.wire.CoreResponse;
 import io.corduroy.artemis.wire.RoutingKind;
 import io.corduroy.client.engine.routing.ConsumerTarget;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.SubscriptionSpec;
+import io.corduroy.protocol.destination.SubscriptionSpec;
 
 /** What a Core queue is here: how to read it, and how to describe it to the client. */
 record QueueSource(ConsumerTarget target, CoreResponse.QueueInfo info) {

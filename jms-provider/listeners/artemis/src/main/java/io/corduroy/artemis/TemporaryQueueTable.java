@@ -15,7 +15,7 @@ import io.corduroy.gateway.Receiver;
 import io.corduroy.gateway.UnsettledMessage;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationName.Kind;
-import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.value.ErrorCode;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.corduroy.gateway;
 
 import io.corduroy.client.engine.Failure;
-import io.corduroy.protocol.BranchId;
-import io.corduroy.protocol.ErrorCode;
-import io.corduroy.protocol.InvalidArgumentException;
+import io.corduroy.protocol.value.BranchId;
+import io.corduroy.protocol.value.ErrorCode;
+import io.corduroy.protocol.value.InvalidArgumentException;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.corduroy.gateway;
 
 import io.corduroy.gateway.UnsettledMessage.State;
-import io.corduroy.protocol.LaneRange;
-import io.corduroy.protocol.LaneRangeSet;
+import io.corduroy.protocol.value.LaneRange;
+import io.corduroy.protocol.value.LaneRangeSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -3,7 +3,7 @@ package io.corduroy.gateway;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
 import io.corduroy.client.engine.Nothing;
-import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.value.ErrorCode;
 import io.corduroy.server.partition.LoopTasks;
 import io.corduroy.transport.Link;
 import java.util.concurrent.CompletableFuture;

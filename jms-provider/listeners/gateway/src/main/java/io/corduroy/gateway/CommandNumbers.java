@@ -1,7 +1,7 @@
 package io.corduroy.gateway;
 
 import io.corduroy.client.engine.Failure;
-import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.value.ErrorCode;
 import java.util.Map;
 import java.util.TreeMap;
 

@@ -1,7 +1,7 @@
 package io.corduroy.gateway;
 
 import io.corduroy.client.engine.Failure;
-import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.value.ErrorCode;
 import io.corduroy.server.listener.OrderlyStop;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -3,7 +3,7 @@ package io.corduroy.gateway;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.routing.NameTranslator;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.SubscriptionSpec;
+import io.corduroy.protocol.destination.SubscriptionSpec;
 import java.util.Optional;
 import java.util.function.Consumer;
 

@@ -1,7 +1,7 @@
 package io.corduroy.gateway;
 
 import io.corduroy.client.engine.routing.NameSyntax;
-import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.value.ErrorCode;
 import io.corduroy.server.config.GatewaySettings;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.config.Settings;

@@ -2,8 +2,8 @@ package io.corduroy.gateway;
 
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Nothing;
-import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.value.ClientInstanceId;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.link.QueryHandlers;
 import io.corduroy.server.listener.EngineHost;

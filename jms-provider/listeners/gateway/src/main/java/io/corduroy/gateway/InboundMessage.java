@@ -2,11 +2,11 @@ package io.corduroy.gateway;
 
 import io.corduroy.client.engine.Delivery;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.MessageIdentity;
-import io.corduroy.protocol.Origin;
+import io.corduroy.protocol.destination.Origin;
 import io.corduroy.protocol.message.EncodedMessage;
 import io.corduroy.protocol.message.ForeignHeader;
 import io.corduroy.protocol.stream.Streams;
+import io.corduroy.protocol.value.MessageIdentity;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -2,8 +2,8 @@ package io.corduroy.gateway;
 
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Nothing;
-import io.corduroy.protocol.LaneRange;
-import io.corduroy.protocol.LaneRangeSet;
+import io.corduroy.protocol.value.LaneRange;
+import io.corduroy.protocol.value.LaneRangeSet;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package io.corduroy.gateway;
 
 import io.corduroy.client.engine.Failure;
-import io.corduroy.protocol.BranchId;
-import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.value.BranchId;
+import io.corduroy.protocol.value.ErrorCode;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

@@ -2,9 +2,9 @@ package io.corduroy.gateway;
 
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Delivery;
-import io.corduroy.protocol.LaneRange;
-import io.corduroy.protocol.LaneRangeSet;
-import io.corduroy.protocol.Times;
+import io.corduroy.protocol.value.LaneRange;
+import io.corduroy.protocol.value.LaneRangeSet;
+import io.corduroy.protocol.value.Times;
 import io.corduroy.transport.loop.Cancellable;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

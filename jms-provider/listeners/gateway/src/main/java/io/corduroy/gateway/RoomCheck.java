@@ -5,7 +5,7 @@ import io.corduroy.client.engine.Failure;
 import io.corduroy.client.engine.Nothing;
 import io.corduroy.client.engine.Route;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.value.ErrorCode;
 
 /** Asks each partition of a sender's destination whether it has room. It creates no destination. */
 record RoomCheck(GatewayEngine host, Sender sender) {

@@ -2,9 +2,9 @@ package io.corduroy.gateway;
 
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Nothing;
-import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.frame.Frame;
+import io.corduroy.protocol.value.ClientInstanceId;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.link.ClientAcceptor;
 import io.corduroy.server.link.GatewayClient;

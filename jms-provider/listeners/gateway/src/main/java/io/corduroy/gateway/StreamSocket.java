@@ -4,7 +4,7 @@ import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
 import io.corduroy.client.engine.Nothing;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.value.ErrorCode;
 import io.corduroy.server.listener.ListenerContext;
 import io.corduroy.server.partition.LoopTasks;
 import io.corduroy.server.text.Printable;

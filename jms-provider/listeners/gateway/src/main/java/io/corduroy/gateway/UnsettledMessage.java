@@ -1,9 +1,9 @@
 package io.corduroy.gateway;
 
 import io.corduroy.client.engine.Delivery;
-import io.corduroy.protocol.LaneRange;
-import io.corduroy.protocol.LaneRangeSet;
-import io.corduroy.protocol.Origin;
+import io.corduroy.protocol.destination.Origin;
+import io.corduroy.protocol.value.LaneRange;
+import io.corduroy.protocol.value.LaneRangeSet;
 import io.corduroy.transport.loop.Cancellable;
 import java.nio.ByteBuffer;
 import java.util.Collection;

@@ -3,7 +3,7 @@ package io.corduroy.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.client.engine.Failure;
-import io.corduroy.protocol.BranchId;
+import io.corduroy.protocol.value.BranchId;
 import io.corduroy.server.link.QueryHandlers;
 import java.io.IOException;
 import java.lang.reflect.Proxy;

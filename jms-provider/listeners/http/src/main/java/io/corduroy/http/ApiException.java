@@ -3,7 +3,7 @@ package io.corduroy.http;
 import io.corduroy.client.engine.Failure;
 import io.corduroy.http.transport.HttpRefusals;
 import io.corduroy.http.transport.Response;
-import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.value.ErrorCode;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

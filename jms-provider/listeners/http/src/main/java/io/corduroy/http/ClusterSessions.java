@@ -1,7 +1,7 @@
 package io.corduroy.http;
 
 import io.corduroy.http.transport.Request;
-import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.value.ErrorCode;
 import io.corduroy.server.admin.NodeQueries;
 import io.corduroy.server.login.Identity;
 import java.util.ArrayList;

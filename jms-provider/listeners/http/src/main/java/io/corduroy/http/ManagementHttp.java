@@ -2,7 +2,7 @@ package io.corduroy.http;
 
 import io.corduroy.http.transport.HttpRefusals;
 import io.corduroy.http.transport.HttpServer;
-import io.corduroy.protocol.AccessTokens;
+import io.corduroy.protocol.value.AccessTokens;
 import io.corduroy.server.HttpService;
 import io.corduroy.server.config.HttpSettings;
 import io.corduroy.server.config.ListenAddress;

@@ -1,10 +1,10 @@
 package io.corduroy.http;
 
-import io.corduroy.protocol.AdminArgument;
-import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminVerb;
-import io.corduroy.protocol.DestinationSetting;
-import io.corduroy.protocol.VerbSpec;
+import io.corduroy.protocol.admin.AdminArgument;
+import io.corduroy.protocol.admin.AdminColumn;
+import io.corduroy.protocol.admin.VerbSpec;
+import io.corduroy.protocol.destination.DestinationSetting;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

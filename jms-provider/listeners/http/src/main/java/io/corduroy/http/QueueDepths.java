@@ -2,7 +2,7 @@ package io.corduroy.http;
 
 import io.corduroy.http.transport.Response;
 import io.corduroy.protocol.AdminVerb;
-import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.value.ErrorCode;
 import io.corduroy.server.admin.AdminAuthorizer.Caller;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

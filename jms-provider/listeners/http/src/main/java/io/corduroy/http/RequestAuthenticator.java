@@ -1,8 +1,8 @@
 package io.corduroy.http;
 
 import io.corduroy.http.transport.Request;
-import io.corduroy.protocol.AccessTokens;
-import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.value.AccessTokens;
+import io.corduroy.protocol.value.ErrorCode;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.config.Settings;
 import io.corduroy.server.login.Authenticator;

@@ -4,7 +4,7 @@ import io.corduroy.http.transport.HttpRefusals;
 import io.corduroy.http.transport.Request;
 import io.corduroy.http.transport.Response;
 import io.corduroy.protocol.AdminVerb;
-import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.value.ErrorCode;
 import io.corduroy.server.HttpService;
 import io.corduroy.server.admin.AdminAuthorizer;
 import io.corduroy.server.admin.AdminAuthorizer.Caller;

@@ -1,9 +1,9 @@
 package io.corduroy.http;
 
 import io.corduroy.broker.access.VerbRules;
-import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
-import io.corduroy.protocol.InvalidArgumentException;
+import io.corduroy.protocol.admin.AdminRequest;
+import io.corduroy.protocol.value.InvalidArgumentException;
 import io.corduroy.server.admin.AdminAuthorizer;
 import io.corduroy.server.admin.AdminAuthorizer.Caller;
 import java.util.Comparator;

@@ -1,13 +1,13 @@
 package io.corduroy.http;
 
 import io.corduroy.broker.access.Permissions;
-import io.corduroy.protocol.AdminColumn;
-import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.DestinationSpelling;
-import io.corduroy.protocol.InvalidArgumentException;
-import io.corduroy.protocol.VerbSpec;
+import io.corduroy.protocol.admin.AdminColumn;
+import io.corduroy.protocol.admin.AdminRequest;
+import io.corduroy.protocol.admin.DestinationSpelling;
+import io.corduroy.protocol.admin.VerbSpec;
+import io.corduroy.protocol.value.InvalidArgumentException;
 import io.corduroy.server.admin.AdminAuthorizer.Caller;
 import io.corduroy.server.admin.AdminService;
 import io.corduroy.server.text.Printable;

@@ -3,8 +3,8 @@ package io.corduroy.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.harness.ClusterBuilder;
-import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
+import io.corduroy.protocol.admin.AdminRequest;
 import io.corduroy.server.admin.AdminAuthorizer;
 import io.corduroy.server.admin.AdminAuthorizer.Caller;
 import jakarta.jms.JMSContext;

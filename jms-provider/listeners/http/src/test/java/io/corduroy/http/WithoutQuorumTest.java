@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.harness.ClusterBuilder;
 import io.corduroy.protocol.AdminVerb;
-import io.corduroy.protocol.VerbSpec;
+import io.corduroy.protocol.admin.VerbSpec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,13 +3,13 @@ package io.corduroy.kafka;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.protocol.AdminVerb;
-import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.MetadataImage;
-import io.corduroy.protocol.ProtocolVersion;
+import io.corduroy.protocol.destination.MetadataImage;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.Frame;
 import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.value.ClientInstanceId;
+import io.corduroy.protocol.value.ProtocolVersion;
 import io.corduroy.server.Node;
 import io.corduroy.transport.CloseReason;
 import io.corduroy.transport.Link;

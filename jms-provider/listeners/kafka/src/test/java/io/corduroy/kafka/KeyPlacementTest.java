@@ -3,8 +3,8 @@ package io.corduroy.kafka;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.PartitionSet;
-import io.corduroy.protocol.QueueLayout;
+import io.corduroy.protocol.destination.PartitionSet;
+import io.corduroy.protocol.destination.QueueLayout;
 import java.nio.charset.StandardCharsets;
 import java.util.Random;
 import org.apache.kafka.clients.producer.internals.BuiltInPartitioner;

@@ -6,7 +6,7 @@ import io.corduroy.harness.ClusterBuilder;
 import io.corduroy.harness.InProcessNodes;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.MetadataImage;
+import io.corduroy.protocol.destination.MetadataImage;
 import io.corduroy.protocol.group.GroupRequest;
 import io.corduroy.server.Node;
 import io.corduroy.server.port.ListenerProtocol;

@@ -1,8 +1,8 @@
 package io.corduroy.kafka;
 
 import io.corduroy.client.engine.Completion;
-import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
+import io.corduroy.protocol.admin.AdminRequest;
 import io.corduroy.server.Node;
 import io.corduroy.server.admin.AdminAuthorizer;
 import io.corduroy.server.config.NodeConfig;

@@ -6,7 +6,7 @@ import io.corduroy.gateway.GatewayConnection;
 import io.corduroy.openwire.wire.Command;
 import io.corduroy.openwire.wire.Id;
 import io.corduroy.openwire.wire.WireDestination;
-import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.value.ErrorCode;
 import io.corduroy.transport.Link;
 import java.util.HashSet;
 import java.util.LinkedHashSet;

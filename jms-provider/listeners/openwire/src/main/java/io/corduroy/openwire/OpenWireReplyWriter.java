@@ -8,7 +8,7 @@ import io.corduroy.gateway.OversizedException;
 import io.corduroy.openwire.wire.Command;
 import io.corduroy.openwire.wire.FrameSize;
 import io.corduroy.openwire.wire.Negotiation;
-import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.value.ErrorCode;
 import io.corduroy.server.text.Printable;
 import io.corduroy.transport.Link;
 import io.corduroy.transport.RefusalLog;

@@ -12,7 +12,7 @@ import io.corduroy.openwire.wire.Command;
 import io.corduroy.openwire.wire.Id;
 import io.corduroy.openwire.wire.Negotiation;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.value.ErrorCode;
 import io.corduroy.server.text.Printable;
 import io.corduroy.transport.CloseReason;
 import io.corduroy.transport.Link;

@@ -8,7 +8,7 @@ import io.corduroy.gateway.GatewayTransaction;
 import io.corduroy.gateway.XaBranches;
 import io.corduroy.openwire.wire.Command;
 import io.corduroy.openwire.wire.Id;
-import io.corduroy.protocol.BranchId;
+import io.corduroy.protocol.value.BranchId;
 import jakarta.jms.JMSException;
 import jakarta.jms.TransactionRolledBackException;
 import java.util.ArrayList;

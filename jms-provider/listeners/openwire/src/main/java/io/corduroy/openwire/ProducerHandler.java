@@ -14,7 +14,7 @@ import io.corduroy.openwire.wire.Id;
 import io.corduroy.openwire.wire.WireDestination;
 import io.corduroy.openwire.wire.WireMessage;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.value.ErrorCode;
 import io.corduroy.transport.budget.BufferBudget;
 import jakarta.jms.JMSException;
 import java.util.HashMap;

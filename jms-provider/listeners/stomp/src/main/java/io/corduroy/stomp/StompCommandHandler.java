@@ -9,7 +9,7 @@ import io.corduroy.gateway.GatewayConnection;
 import io.corduroy.gateway.GatewayTransaction;
 import io.corduroy.gateway.OutboundMessage;
 import io.corduroy.gateway.Sender;
-import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.value.ErrorCode;
 import io.corduroy.transport.codec.MalformedFrameException;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -10,7 +10,7 @@ import io.corduroy.gateway.GatewayCredentials;
 import io.corduroy.gateway.LoginRequest;
 import io.corduroy.gateway.StreamSocket;
 import io.corduroy.gateway.websocket.WebSocketLink;
-import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.value.ErrorCode;
 import io.corduroy.server.text.Printable;
 import io.corduroy.transport.Link;
 import io.corduroy.transport.codec.MalformedFrameException;

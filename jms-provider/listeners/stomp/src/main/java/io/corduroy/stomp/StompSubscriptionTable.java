@@ -4,7 +4,7 @@ import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.routing.ConsumerTarget;
 import io.corduroy.gateway.GatewayConnection;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.SubscriptionSpec;
+import io.corduroy.protocol.destination.SubscriptionSpec;
 import io.corduroy.selector.Selector;
 import io.corduroy.transport.codec.MalformedFrameException;
 import java.util.ArrayList;

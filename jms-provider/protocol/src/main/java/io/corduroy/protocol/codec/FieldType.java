@@ -1,13 +1,13 @@
 package io.corduroy.protocol.codec;
 
-import io.corduroy.protocol.BranchId;
-import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.ErrorCode;
-import io.corduroy.protocol.LaneRange;
-import io.corduroy.protocol.MetadataImage;
-import io.corduroy.protocol.SubscriptionSpec;
+import io.corduroy.protocol.destination.MetadataImage;
+import io.corduroy.protocol.destination.SubscriptionSpec;
 import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.value.BranchId;
+import io.corduroy.protocol.value.ClientInstanceId;
+import io.corduroy.protocol.value.ErrorCode;
+import io.corduroy.protocol.value.LaneRange;
 import io.corduroy.transport.codec.MalformedFrameException;
 import java.nio.ByteBuffer;
 import java.util.List;

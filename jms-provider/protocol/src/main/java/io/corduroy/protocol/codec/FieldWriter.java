@@ -1,16 +1,16 @@
 package io.corduroy.protocol.codec;
 
-import io.corduroy.protocol.BranchId;
-import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.LaneRange;
-import io.corduroy.protocol.LogPoint;
-import io.corduroy.protocol.MessageIdentity;
-import io.corduroy.protocol.MetadataImage;
-import io.corduroy.protocol.Origin;
-import io.corduroy.protocol.SubscriptionSpec;
+import io.corduroy.protocol.destination.MetadataImage;
+import io.corduroy.protocol.destination.Origin;
+import io.corduroy.protocol.destination.SubscriptionSpec;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.message.TextEncoding;
+import io.corduroy.protocol.value.BranchId;
+import io.corduroy.protocol.value.ClientInstanceId;
+import io.corduroy.protocol.value.LaneRange;
+import io.corduroy.protocol.value.LogPoint;
+import io.corduroy.protocol.value.MessageIdentity;
 import io.corduroy.transport.codec.FrameOutput;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

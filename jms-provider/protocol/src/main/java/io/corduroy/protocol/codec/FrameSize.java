@@ -1,10 +1,10 @@
 package io.corduroy.protocol.codec;
 
-import io.corduroy.protocol.BranchId;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.Frame;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.message.BatchSummary;
+import io.corduroy.protocol.value.BranchId;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;

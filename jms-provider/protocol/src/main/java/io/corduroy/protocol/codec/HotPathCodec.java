@@ -1,7 +1,6 @@
 package io.corduroy.protocol.codec;
 
-import io.corduroy.protocol.LaneRange;
-import io.corduroy.protocol.Origin;
+import io.corduroy.protocol.destination.Origin;
 import io.corduroy.protocol.frame.ClientFrame.Acknowledge;
 import io.corduroy.protocol.frame.ClientFrame.Credit;
 import io.corduroy.protocol.frame.ClientFrame.Receipt;
@@ -11,6 +10,7 @@ import io.corduroy.protocol.frame.ServerFrame.Deliver;
 import io.corduroy.protocol.frame.ServerFrame.Done;
 import io.corduroy.protocol.frame.ServerFrame.LogReached;
 import io.corduroy.protocol.frame.ServerFrame.SendConfirmed;
+import io.corduroy.protocol.value.LaneRange;
 import io.corduroy.transport.codec.MalformedFrameException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,6 @@
 package io.corduroy.protocol.codec;
 
-import io.corduroy.protocol.MetadataImage;
-import io.corduroy.protocol.WireFeature;
+import io.corduroy.protocol.destination.MetadataImage;
 import io.corduroy.protocol.frame.ClientFrame.Append;
 import io.corduroy.protocol.frame.ClientFrame.Attach;
 import io.corduroy.protocol.frame.ClientFrame.Hello;
@@ -9,6 +8,7 @@ import io.corduroy.protocol.frame.Frame;
 import io.corduroy.protocol.frame.FrameType;
 import io.corduroy.protocol.frame.ServerFrame.Fetched;
 import io.corduroy.protocol.frame.ServerFrame.Welcome;
+import io.corduroy.protocol.value.WireFeature;
 import io.corduroy.transport.codec.MalformedFrameException;
 import java.util.Optional;
 

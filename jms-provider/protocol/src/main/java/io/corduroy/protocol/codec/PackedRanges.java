@@ -1,6 +1,6 @@
 package io.corduroy.protocol.codec;
 
-import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.value.LaneRange;
 import java.util.AbstractList;
 import java.util.RandomAccess;
 

@@ -1,9 +1,9 @@
 package io.corduroy.protocol.consumer;
 
-import io.corduroy.protocol.InvalidArgumentException;
-import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer;
 import io.corduroy.protocol.stream.StreamStart;
+import io.corduroy.protocol.value.InvalidArgumentException;
+import io.corduroy.protocol.value.LaneRange;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,16 +1,16 @@
 package io.corduroy.protocol.frame;
 
-import io.corduroy.protocol.BranchId;
-import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.LaneRange;
-import io.corduroy.protocol.LogPoint;
-import io.corduroy.protocol.Origin;
-import io.corduroy.protocol.ProtocolVersion;
-import io.corduroy.protocol.SubscriptionSpec;
-import io.corduroy.protocol.WireFeature;
+import io.corduroy.protocol.destination.Origin;
+import io.corduroy.protocol.destination.SubscriptionSpec;
 import io.corduroy.protocol.message.BatchSummary;
 import io.corduroy.protocol.message.MessageBatch;
+import io.corduroy.protocol.value.BranchId;
+import io.corduroy.protocol.value.ClientInstanceId;
+import io.corduroy.protocol.value.LaneRange;
+import io.corduroy.protocol.value.LogPoint;
+import io.corduroy.protocol.value.ProtocolVersion;
+import io.corduroy.protocol.value.WireFeature;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
@@ -331,7 +331,7 @@ public sealed interface ClientFrame extends Frame {
      *     that went to another consumer meanwhile is not sent to this consumer until its session has acknowledged or
      *     released it
      * @param redelivery overrides of the destination's redelivery and dead-letter settings for this consumer, in the
-     *     form of {@link io.corduroy.protocol.DestinationSettings}; empty for none. The map also carries the options of
+     *     form of {@link io.corduroy.protocol.destination.DestinationSettings}; empty for none. The map also carries the options of
      *     {@code ConsumerOptions}
      */
     record OpenConsumer(

@@ -1,6 +1,6 @@
 package io.corduroy.protocol.frame;
 
-import io.corduroy.protocol.ProtocolVersion;
+import io.corduroy.protocol.value.ProtocolVersion;
 import java.util.IdentityHashMap;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

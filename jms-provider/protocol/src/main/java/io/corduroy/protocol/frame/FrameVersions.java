@@ -1,6 +1,6 @@
 package io.corduroy.protocol.frame;
 
-import io.corduroy.protocol.ProtocolVersion;
+import io.corduroy.protocol.value.ProtocolVersion;
 
 /** Adapts frames to the protocol version of a peer. */
 public final class FrameVersions {

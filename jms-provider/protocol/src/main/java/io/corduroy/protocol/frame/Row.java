@@ -1,8 +1,8 @@
 package io.corduroy.protocol.frame;
 
-import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminVerb;
-import io.corduroy.protocol.VerbSpec;
+import io.corduroy.protocol.admin.AdminColumn;
+import io.corduroy.protocol.admin.VerbSpec;
 import java.io.Serializable;
 import java.util.AbstractList;
 import java.util.AbstractMap;

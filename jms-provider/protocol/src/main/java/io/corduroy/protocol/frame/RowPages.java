@@ -1,7 +1,7 @@
 package io.corduroy.protocol.frame;
 
-import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.message.TextEncoding;
+import io.corduroy.protocol.value.ErrorCode;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

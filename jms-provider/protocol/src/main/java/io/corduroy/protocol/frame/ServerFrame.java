@@ -1,14 +1,14 @@
 package io.corduroy.protocol.frame;
 
-import io.corduroy.protocol.AppendStatus;
-import io.corduroy.protocol.BranchId;
-import io.corduroy.protocol.BranchState;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.ErrorCode;
-import io.corduroy.protocol.LaneRange;
-import io.corduroy.protocol.LogPoint;
-import io.corduroy.protocol.MetadataImage;
-import io.corduroy.protocol.Origin;
+import io.corduroy.protocol.destination.MetadataImage;
+import io.corduroy.protocol.destination.Origin;
+import io.corduroy.protocol.value.AppendStatus;
+import io.corduroy.protocol.value.BranchId;
+import io.corduroy.protocol.value.BranchState;
+import io.corduroy.protocol.value.ErrorCode;
+import io.corduroy.protocol.value.LaneRange;
+import io.corduroy.protocol.value.LogPoint;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.corduroy.protocol.group;
 
-import io.corduroy.protocol.QueueLayout;
+import io.corduroy.protocol.destination.QueueLayout;
 import io.corduroy.protocol.field.FieldInput;
 import io.corduroy.protocol.field.FieldOutput;
 import java.nio.ByteBuffer;

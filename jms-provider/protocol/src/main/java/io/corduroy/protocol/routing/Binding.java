@@ -1,8 +1,8 @@
 package io.corduroy.protocol.routing;
 
-import io.corduroy.protocol.AdminArgument;
-import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.admin.AdminArgument;
+import io.corduroy.protocol.admin.AdminRequest;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;

@@ -1,8 +1,8 @@
 package io.corduroy.protocol.routing;
 
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.InvalidArgumentException;
-import io.corduroy.protocol.QueueLayout;
+import io.corduroy.protocol.destination.QueueLayout;
+import io.corduroy.protocol.value.InvalidArgumentException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;

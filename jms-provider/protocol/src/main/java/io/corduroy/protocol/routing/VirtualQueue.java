@@ -1,7 +1,7 @@
 package io.corduroy.protocol.routing;
 
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.SubscriptionSpec;
+import io.corduroy.protocol.destination.SubscriptionSpec;
 import java.util.Optional;
 
 /**

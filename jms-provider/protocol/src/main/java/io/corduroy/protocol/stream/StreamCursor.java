@@ -1,6 +1,6 @@
 package io.corduroy.protocol.stream;
 
-import io.corduroy.protocol.MessageIdentity;
+import io.corduroy.protocol.value.MessageIdentity;
 import java.nio.ByteBuffer;
 
 /**

@@ -1,7 +1,7 @@
 package io.corduroy.protocol.stream;
 
-import io.corduroy.protocol.InvalidArgumentException;
-import io.corduroy.protocol.IsoTime;
+import io.corduroy.protocol.value.InvalidArgumentException;
+import io.corduroy.protocol.value.IsoTime;
 
 /**
  * Where a consumer of a stream begins.

@@ -1,17 +1,17 @@
 package io.corduroy.protocol.codec;
 
-import io.corduroy.protocol.BranchId;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.LaneRange;
-import io.corduroy.protocol.MessageIdentity;
-import io.corduroy.protocol.MetadataImage;
-import io.corduroy.protocol.MetadataImage.PartitionInfo;
-import io.corduroy.protocol.Origin;
-import io.corduroy.protocol.ProtocolVersion;
-import io.corduroy.protocol.WireFeature;
+import io.corduroy.protocol.destination.MetadataImage;
+import io.corduroy.protocol.destination.MetadataImage.PartitionInfo;
+import io.corduroy.protocol.destination.Origin;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.Frame;
 import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.value.BranchId;
+import io.corduroy.protocol.value.LaneRange;
+import io.corduroy.protocol.value.MessageIdentity;
+import io.corduroy.protocol.value.ProtocolVersion;
+import io.corduroy.protocol.value.WireFeature;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.corduroy.protocol.AdminVerb;
-import io.corduroy.protocol.VerbSpec;
+import io.corduroy.protocol.admin.VerbSpec;
 import io.corduroy.protocol.frame.Row;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

@@ -3,8 +3,7 @@ package io.corduroy.protocol.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.protocol.Golden;
-import io.corduroy.protocol.LogPoint;
-import io.corduroy.protocol.Origin;
+import io.corduroy.protocol.destination.Origin;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.Frame;
 import io.corduroy.protocol.frame.FrameType;
@@ -12,6 +11,7 @@ import io.corduroy.protocol.frame.FrameVersions;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.message.MessageEncoder;
 import io.corduroy.protocol.message.MessageFields;
+import io.corduroy.protocol.value.LogPoint;
 import io.corduroy.transport.codec.FrameCodec;
 import io.corduroy.transport.codec.MalformedFrameException;
 import java.nio.ByteBuffer;

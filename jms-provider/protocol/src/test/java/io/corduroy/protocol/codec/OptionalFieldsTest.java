@@ -3,12 +3,12 @@ package io.corduroy.protocol.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.protocol.Golden;
-import io.corduroy.protocol.MessageIdentity;
-import io.corduroy.protocol.MetadataImage;
-import io.corduroy.protocol.Origin;
+import io.corduroy.protocol.destination.MetadataImage;
+import io.corduroy.protocol.destination.Origin;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.Frame;
 import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.value.MessageIdentity;
 import io.corduroy.transport.codec.MalformedFrameException;
 import java.nio.ByteBuffer;
 import java.util.List;

@@ -2,9 +2,9 @@ package io.corduroy.protocol.codec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.corduroy.protocol.BranchId;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.Frame;
+import io.corduroy.protocol.value.BranchId;
 import java.nio.ByteBuffer;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -2,7 +2,7 @@ package io.corduroy.protocol.routing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.corduroy.protocol.InvalidArgumentException;
+import io.corduroy.protocol.value.InvalidArgumentException;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

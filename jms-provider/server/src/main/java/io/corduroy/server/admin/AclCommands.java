@@ -6,8 +6,8 @@ import io.corduroy.broker.access.Right;
 import io.corduroy.broker.access.Subject;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
-import io.corduroy.protocol.AdminRequest;
-import io.corduroy.protocol.InvalidArgumentException;
+import io.corduroy.protocol.admin.AdminRequest;
+import io.corduroy.protocol.value.InvalidArgumentException;
 import java.util.List;
 import java.util.Map;
 

@@ -1,6 +1,6 @@
 package io.corduroy.server.admin;
 
-import io.corduroy.protocol.AdminRequest;
+import io.corduroy.protocol.admin.AdminRequest;
 import io.corduroy.server.login.Identity;
 
 /** A check of administrative requests in addition to the access policy. Called on event loops, so it must not block. */

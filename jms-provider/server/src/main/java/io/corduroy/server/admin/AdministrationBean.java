@@ -1,8 +1,8 @@
 package io.corduroy.server.admin;
 
 import io.corduroy.client.engine.Completion;
-import io.corduroy.protocol.AdminRequest;
-import io.corduroy.protocol.InvalidArgumentException;
+import io.corduroy.protocol.admin.AdminRequest;
+import io.corduroy.protocol.value.InvalidArgumentException;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;

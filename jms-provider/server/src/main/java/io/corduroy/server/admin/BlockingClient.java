@@ -4,7 +4,7 @@ import io.corduroy.client.engine.ClientEngine;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Delivery;
 import io.corduroy.client.engine.Failure;
-import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.value.ErrorCode;
 import io.corduroy.server.partition.LoopTasks;
 import io.corduroy.transport.loop.Loop;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.corduroy.server.admin;
 
 import io.corduroy.client.engine.Completion;
-import io.corduroy.protocol.MetadataImage;
+import io.corduroy.protocol.destination.MetadataImage;
 import io.corduroy.protocol.group.GroupView;
 import io.corduroy.server.metrics.GroupSnapshot;
 import java.util.Comparator;

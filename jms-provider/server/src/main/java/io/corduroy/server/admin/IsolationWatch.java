@@ -2,7 +2,7 @@ package io.corduroy.server.admin;
 
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
-import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.value.ErrorCode;
 import io.corduroy.server.health.IsolationNotice;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;

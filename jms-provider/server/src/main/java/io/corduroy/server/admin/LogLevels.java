@@ -2,12 +2,12 @@ package io.corduroy.server.admin;
 
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
-import io.corduroy.protocol.AdminArgument;
-import io.corduroy.protocol.AdminColumn;
-import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
-import io.corduroy.protocol.InvalidArgumentException;
+import io.corduroy.protocol.admin.AdminArgument;
+import io.corduroy.protocol.admin.AdminColumn;
+import io.corduroy.protocol.admin.AdminRequest;
 import io.corduroy.protocol.frame.Row;
+import io.corduroy.protocol.value.InvalidArgumentException;
 import io.corduroy.server.link.QueryHandlers;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;

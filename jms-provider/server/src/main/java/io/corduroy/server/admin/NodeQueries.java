@@ -1,9 +1,9 @@
 package io.corduroy.server.admin;
 
 import io.corduroy.client.engine.Completion;
-import io.corduroy.protocol.AdminColumn;
-import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
+import io.corduroy.protocol.admin.AdminColumn;
+import io.corduroy.protocol.admin.AdminRequest;
 import io.corduroy.server.link.AdminEndpoint;
 import io.corduroy.server.link.LinkContext;
 import io.corduroy.server.link.QueryHandlers;

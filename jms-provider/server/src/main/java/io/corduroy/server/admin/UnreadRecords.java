@@ -2,10 +2,10 @@ package io.corduroy.server.admin;
 
 import io.corduroy.broker.access.GroupRules;
 import io.corduroy.broker.access.Permissions;
-import io.corduroy.protocol.AdminArgument;
-import io.corduroy.protocol.AdminRequest;
-import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.admin.AdminArgument;
+import io.corduroy.protocol.admin.AdminRequest;
 import io.corduroy.protocol.group.GroupView;
+import io.corduroy.protocol.value.ErrorCode;
 import io.corduroy.server.admin.GroupQueries.QueuePartition;
 import io.corduroy.server.admin.GroupQueries.Rejected;
 import java.util.HashSet;

@@ -10,7 +10,7 @@ import io.corduroy.metadata.ClusterImage;
 import io.corduroy.metadata.ClusterImage.Partition;
 import io.corduroy.metadata.ReplicaPlacement;
 import io.corduroy.metadata.Report;
-import io.corduroy.protocol.MetadataImage;
+import io.corduroy.protocol.destination.MetadataImage;
 import io.corduroy.replication.PeerMessage;
 import io.corduroy.replication.Release;
 import io.corduroy.replication.ReplicaConfig;

@@ -1,11 +1,11 @@
 package io.corduroy.server.cluster;
 
 import io.corduroy.metadata.ClusterImage;
-import io.corduroy.protocol.AdminColumn;
-import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
-import io.corduroy.protocol.InvalidArgumentException;
+import io.corduroy.protocol.admin.AdminColumn;
+import io.corduroy.protocol.admin.AdminRequest;
 import io.corduroy.protocol.frame.Row;
+import io.corduroy.protocol.value.InvalidArgumentException;
 import io.corduroy.server.health.IsolationNotice;
 import io.corduroy.server.link.LinkContext.ClusterAcceptor;
 import java.io.IOException;

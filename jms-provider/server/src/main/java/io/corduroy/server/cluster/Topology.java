@@ -2,8 +2,8 @@ package io.corduroy.server.cluster;
 
 import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.metadata.ClusterImage;
-import io.corduroy.protocol.MetadataImage;
-import io.corduroy.protocol.MetadataImage.PartitionInfo;
+import io.corduroy.protocol.destination.MetadataImage;
+import io.corduroy.protocol.destination.MetadataImage.PartitionInfo;
 import io.corduroy.server.cluster.ClusterHealth.ReplicaHealth;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package io.corduroy.server.config;
 
-import io.corduroy.protocol.DestinationSetting;
-import io.corduroy.protocol.NearestName;
-import io.corduroy.protocol.SettingTable;
+import io.corduroy.protocol.destination.DestinationSetting;
+import io.corduroy.protocol.destination.SettingTable;
+import io.corduroy.protocol.value.NearestName;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -1,6 +1,6 @@
 package io.corduroy.server.config;
 
-import io.corduroy.protocol.DestinationSetting;
+import io.corduroy.protocol.destination.DestinationSetting;
 import io.corduroy.server.text.Printable;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,13 +1,13 @@
 package io.corduroy.server.config;
 
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.DestinationSetting;
-import io.corduroy.protocol.DestinationSpelling;
-import io.corduroy.protocol.DestinationType;
-import io.corduroy.protocol.InvalidArgumentException;
-import io.corduroy.protocol.SettingTable;
+import io.corduroy.protocol.admin.DestinationSpelling;
+import io.corduroy.protocol.destination.DestinationSetting;
+import io.corduroy.protocol.destination.DestinationType;
+import io.corduroy.protocol.destination.SettingTable;
 import io.corduroy.protocol.routing.NamePattern;
 import io.corduroy.protocol.routing.TopicPattern;
+import io.corduroy.protocol.value.InvalidArgumentException;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;

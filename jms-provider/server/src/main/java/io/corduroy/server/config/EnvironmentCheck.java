@@ -1,6 +1,6 @@
 package io.corduroy.server.config;
 
-import io.corduroy.protocol.NearestName;
+import io.corduroy.protocol.value.NearestName;
 import io.corduroy.server.text.Printable;
 import java.util.ArrayList;
 import java.util.List;

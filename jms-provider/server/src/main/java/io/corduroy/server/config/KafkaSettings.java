@@ -1,6 +1,6 @@
 package io.corduroy.server.config;
 
-import io.corduroy.protocol.QueueLayout;
+import io.corduroy.protocol.destination.QueueLayout;
 import java.util.Optional;
 
 /** The settings of the Kafka listener. */

@@ -1,7 +1,7 @@
 package io.corduroy.server.config;
 
-import io.corduroy.protocol.DestinationSpelling;
-import io.corduroy.protocol.QueueTemplates;
+import io.corduroy.protocol.admin.DestinationSpelling;
+import io.corduroy.protocol.destination.QueueTemplates;
 import java.util.Optional;
 
 /** Refuses a name or pattern that looks like a mistake, unless the prefix {@code literal:} says that it is meant as written. */

@@ -1,10 +1,10 @@
 package io.corduroy.server.config;
 
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.DestinationSetting;
-import io.corduroy.protocol.DestinationSettings;
-import io.corduroy.protocol.InvalidArgumentException;
-import io.corduroy.protocol.QueueTemplates;
+import io.corduroy.protocol.destination.DestinationSetting;
+import io.corduroy.protocol.destination.DestinationSettings;
+import io.corduroy.protocol.destination.QueueTemplates;
+import io.corduroy.protocol.value.InvalidArgumentException;
 import io.corduroy.server.text.TextLines;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,9 +1,9 @@
 package io.corduroy.server.config;
 
 import io.corduroy.membership.Discovery;
-import io.corduroy.protocol.DestinationSetting;
-import io.corduroy.protocol.DestinationSettings;
-import io.corduroy.protocol.NearestName;
+import io.corduroy.protocol.destination.DestinationSetting;
+import io.corduroy.protocol.destination.DestinationSettings;
+import io.corduroy.protocol.value.NearestName;
 import io.corduroy.transport.secret.SharedSecret;
 import io.corduroy.transport.tls.TlsOptions;
 import java.nio.file.Path;

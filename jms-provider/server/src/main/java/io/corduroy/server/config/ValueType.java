@@ -1,13 +1,13 @@
 package io.corduroy.server.config;
 
 import io.corduroy.membership.Discovery;
-import io.corduroy.protocol.BooleanText;
-import io.corduroy.protocol.DestinationSetting;
-import io.corduroy.protocol.DestinationSettings;
-import io.corduroy.protocol.InvalidArgumentException;
-import io.corduroy.protocol.QueueTemplates;
-import io.corduroy.protocol.SettingText;
-import io.corduroy.protocol.ZoneName;
+import io.corduroy.protocol.destination.DestinationSetting;
+import io.corduroy.protocol.destination.DestinationSettings;
+import io.corduroy.protocol.destination.QueueTemplates;
+import io.corduroy.protocol.value.BooleanText;
+import io.corduroy.protocol.value.InvalidArgumentException;
+import io.corduroy.protocol.value.SettingText;
+import io.corduroy.protocol.value.ZoneName;
 import io.corduroy.transport.web.WebClient;
 import java.net.URI;
 import java.nio.file.InvalidPathException;

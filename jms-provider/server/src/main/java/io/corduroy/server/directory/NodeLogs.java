@@ -8,7 +8,7 @@ import io.corduroy.log.storage.MemoryStorage;
 import io.corduroy.log.storage.Storage;
 import io.corduroy.metadata.PartitionCounts;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.QueueLayout;
+import io.corduroy.protocol.destination.QueueLayout;
 import io.corduroy.server.cluster.OfflineReplicas;
 import io.corduroy.server.config.ConfigException;
 import io.corduroy.server.config.DurabilityMode;

@@ -1,6 +1,6 @@
 package io.corduroy.server.lifecycle;
 
-import io.corduroy.protocol.MetadataImage;
+import io.corduroy.protocol.destination.MetadataImage;
 import io.corduroy.replication.Release;
 import io.corduroy.server.admin.InternalClients;
 import io.corduroy.server.cluster.Cluster;

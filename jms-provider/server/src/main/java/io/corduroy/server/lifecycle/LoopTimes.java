@@ -1,6 +1,6 @@
 package io.corduroy.server.lifecycle;
 
-import io.corduroy.protocol.AdminColumn;
+import io.corduroy.protocol.admin.AdminColumn;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 package io.corduroy.server.lifecycle;
 
-import io.corduroy.protocol.AdminColumn;
-import io.corduroy.protocol.AdminRequest;
-import io.corduroy.protocol.InvalidArgumentException;
+import io.corduroy.protocol.admin.AdminColumn;
+import io.corduroy.protocol.admin.AdminRequest;
+import io.corduroy.protocol.value.InvalidArgumentException;
 import io.corduroy.server.health.IsolationNotice;
 import io.corduroy.server.health.Problem;
 import io.corduroy.server.link.LinkContext.ClusterAcceptor;

@@ -1,13 +1,13 @@
 package io.corduroy.server.lifecycle;
 
 import io.corduroy.metadata.PartitionCounts;
-import io.corduroy.protocol.AdminColumn;
-import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
-import io.corduroy.protocol.InvalidArgumentException;
-import io.corduroy.protocol.MetadataImage;
-import io.corduroy.protocol.MetadataImage.PartitionInfo;
+import io.corduroy.protocol.admin.AdminColumn;
+import io.corduroy.protocol.admin.AdminRequest;
+import io.corduroy.protocol.destination.MetadataImage;
+import io.corduroy.protocol.destination.MetadataImage.PartitionInfo;
 import io.corduroy.protocol.frame.Row;
+import io.corduroy.protocol.value.InvalidArgumentException;
 import io.corduroy.server.admin.InternalClients;
 import io.corduroy.server.cluster.GrowthRequests;
 import io.corduroy.server.cluster.Topology;

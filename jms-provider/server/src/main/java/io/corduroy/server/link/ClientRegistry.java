@@ -1,6 +1,6 @@
 package io.corduroy.server.link;
 
-import io.corduroy.protocol.ClientInstanceId;
+import io.corduroy.protocol.value.ClientInstanceId;
 import io.corduroy.server.access.NodeAccess;
 import io.corduroy.server.heap.Heap;
 import io.corduroy.server.heap.HeapLimit;

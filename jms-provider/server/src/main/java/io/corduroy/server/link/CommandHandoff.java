@@ -1,7 +1,5 @@
 package io.corduroy.server.link;
 
-import io.corduroy.protocol.ClientInstanceId;
-import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.frame.ClientFrame.Acknowledge;
 import io.corduroy.protocol.frame.ClientFrame.Append;
 import io.corduroy.protocol.frame.ClientFrame.Command;
@@ -13,6 +11,8 @@ import io.corduroy.protocol.frame.ClientFrame.Release;
 import io.corduroy.protocol.frame.ClientFrame.Send;
 import io.corduroy.protocol.frame.ClientFrame.SendChunk;
 import io.corduroy.protocol.frame.ClientFrame.SendRun;
+import io.corduroy.protocol.value.ClientInstanceId;
+import io.corduroy.protocol.value.LaneRange;
 import io.corduroy.server.partition.PartitionAcceptor;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,10 +2,10 @@ package io.corduroy.server.link;
 
 import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.metadata.PartitionCounts;
-import io.corduroy.protocol.AdminRequest;
-import io.corduroy.protocol.InvalidArgumentException;
-import io.corduroy.protocol.MetadataImage;
+import io.corduroy.protocol.admin.AdminRequest;
+import io.corduroy.protocol.destination.MetadataImage;
 import io.corduroy.protocol.frame.Frame;
+import io.corduroy.protocol.value.InvalidArgumentException;
 import io.corduroy.server.health.IsolationNotice;
 import io.corduroy.server.login.Authenticator;
 import io.corduroy.server.partition.PartitionAcceptor;

@@ -1,8 +1,8 @@
 package io.corduroy.server.link;
 
 import io.corduroy.broker.access.LoginTable;
-import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.value.ErrorCode;
 import io.corduroy.server.login.PasswordProof;
 import io.corduroy.server.login.UserDirectory;
 import io.corduroy.server.partition.ClientLogin;

@@ -2,11 +2,11 @@ package io.corduroy.server.link;
 
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Nothing;
-import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.Frame;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.mirror.MirrorRequest;
+import io.corduroy.protocol.value.ErrorCode;
 import io.corduroy.server.partition.ClientLogin;
 import io.corduroy.server.partition.MirrorGateway;
 import io.corduroy.transport.Link;

@@ -1,12 +1,12 @@
 package io.corduroy.server.link;
 
 import io.corduroy.client.engine.Completion;
-import io.corduroy.protocol.AdminArgument;
-import io.corduroy.protocol.AdminColumn;
-import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
-import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.admin.AdminArgument;
+import io.corduroy.protocol.admin.AdminColumn;
+import io.corduroy.protocol.admin.AdminRequest;
 import io.corduroy.protocol.frame.Row;
+import io.corduroy.protocol.value.ErrorCode;
 import io.corduroy.server.partition.ClientLogin;
 import java.util.ArrayList;
 import java.util.List;

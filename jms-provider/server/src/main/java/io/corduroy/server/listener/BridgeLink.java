@@ -1,8 +1,8 @@
 package io.corduroy.server.listener;
 
-import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.frame.Frame;
 import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.value.ErrorCode;
 import io.corduroy.server.link.AuthenticatingLink;
 import io.corduroy.server.login.Authentication;
 import io.corduroy.server.partition.LoopTasks;

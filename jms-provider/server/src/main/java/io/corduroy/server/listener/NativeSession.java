@@ -2,13 +2,13 @@ package io.corduroy.server.listener;
 
 import io.corduroy.broker.access.Permissions;
 import io.corduroy.protocol.AdminVerb;
-import io.corduroy.protocol.ClientInstanceId;
-import io.corduroy.protocol.ErrorCode;
-import io.corduroy.protocol.MetadataImage;
-import io.corduroy.protocol.ProtocolVersion;
+import io.corduroy.protocol.destination.MetadataImage;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.Frame;
 import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.value.ClientInstanceId;
+import io.corduroy.protocol.value.ErrorCode;
+import io.corduroy.protocol.value.ProtocolVersion;
 import io.corduroy.server.admin.InternalClients;
 import io.corduroy.server.link.ClientAcceptor;
 import io.corduroy.server.login.Authentication;

@@ -1,12 +1,12 @@
 package io.corduroy.server.listener;
 
-import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.codec.FrameCheck;
 import io.corduroy.protocol.codec.ProtocolCodec;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.Frame;
 import io.corduroy.protocol.frame.Heartbeat;
 import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.value.ErrorCode;
 import io.corduroy.server.cluster.PeerPort;
 import io.corduroy.server.link.ClientAcceptor;
 import io.corduroy.server.link.ForwardedLogin;

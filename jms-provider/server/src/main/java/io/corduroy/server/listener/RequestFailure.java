@@ -1,6 +1,6 @@
 package io.corduroy.server.listener;
 
-import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.value.ErrorCode;
 
 /** The broker rejected a request of a {@link NativeSession}, or its outcome is unknown. */
 public final class RequestFailure extends RuntimeException {

@@ -1,6 +1,6 @@
 package io.corduroy.server.listener;
 
-import io.corduroy.protocol.AccessTokens;
+import io.corduroy.protocol.value.AccessTokens;
 import io.corduroy.server.login.Authentication;
 import io.corduroy.server.login.Authenticator;
 import io.corduroy.server.login.Identity;

@@ -1,6 +1,6 @@
 package io.corduroy.server.login;
 
-import io.corduroy.protocol.AccessTokens;
+import io.corduroy.protocol.value.AccessTokens;
 import io.corduroy.server.config.LoginSettings.CertificateName;
 import io.corduroy.server.text.Printable;
 import java.util.ArrayList;

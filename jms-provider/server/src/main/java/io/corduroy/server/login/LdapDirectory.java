@@ -1,6 +1,6 @@
 package io.corduroy.server.login;
 
-import io.corduroy.protocol.NearestName;
+import io.corduroy.protocol.value.NearestName;
 import io.corduroy.server.config.ConfigException;
 import io.corduroy.server.config.SecretSettings;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.corduroy.server.login;
 
-import io.corduroy.protocol.AdminArgument;
-import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
+import io.corduroy.protocol.admin.AdminArgument;
+import io.corduroy.protocol.admin.AdminRequest;
 import io.corduroy.server.login.Account.Secret;
 import java.security.SecureRandom;
 import java.util.Optional;

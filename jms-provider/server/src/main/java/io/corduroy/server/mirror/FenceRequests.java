@@ -1,9 +1,9 @@
 package io.corduroy.server.mirror;
 
-import io.corduroy.protocol.ErrorCode;
-import io.corduroy.protocol.MetadataImage;
+import io.corduroy.protocol.destination.MetadataImage;
 import io.corduroy.protocol.mirror.Fence;
 import io.corduroy.protocol.mirror.MirrorRequest;
+import io.corduroy.protocol.value.ErrorCode;
 import io.corduroy.transport.loop.Loop;
 import io.corduroy.transport.loop.Loops;
 import java.io.IOException;

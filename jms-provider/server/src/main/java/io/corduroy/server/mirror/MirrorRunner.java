@@ -1,7 +1,7 @@
 package io.corduroy.server.mirror;
 
-import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.mirror.MirrorRequest;
+import io.corduroy.protocol.value.ErrorCode;
 import io.corduroy.transport.loop.Loop;
 import java.io.IOException;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.corduroy.server.mirror;
 
-import io.corduroy.protocol.ErrorCode;
-import io.corduroy.protocol.MetadataImage;
+import io.corduroy.protocol.destination.MetadataImage;
+import io.corduroy.protocol.value.ErrorCode;
 import io.corduroy.transport.loop.Loops;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,14 +1,14 @@
 package io.corduroy.server.mirror;
 
-import io.corduroy.protocol.ClientInstanceId;
-import io.corduroy.protocol.ErrorCode;
-import io.corduroy.protocol.MetadataImage;
-import io.corduroy.protocol.ProtocolVersion;
+import io.corduroy.protocol.destination.MetadataImage;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.Frame;
 import io.corduroy.protocol.frame.Heartbeat;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.mirror.MirrorRequest;
+import io.corduroy.protocol.value.ClientInstanceId;
+import io.corduroy.protocol.value.ErrorCode;
+import io.corduroy.protocol.value.ProtocolVersion;
 import io.corduroy.server.text.Printable;
 import io.corduroy.transport.CloseReason;
 import io.corduroy.transport.Link;

@@ -1,6 +1,6 @@
 package io.corduroy.server.mirror;
 
-import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.value.ErrorCode;
 import java.io.IOException;
 
 /** The source has refused a login or a request, or could not be reached. */

@@ -2,13 +2,13 @@ package io.corduroy.server.operation;
 
 import io.corduroy.client.engine.AdminClient;
 import io.corduroy.client.engine.Completion;
-import io.corduroy.protocol.AdminArgument;
-import io.corduroy.protocol.AdminColumn;
-import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
-import io.corduroy.protocol.DestinationSetting;
-import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.admin.AdminArgument;
+import io.corduroy.protocol.admin.AdminColumn;
+import io.corduroy.protocol.admin.AdminRequest;
+import io.corduroy.protocol.destination.DestinationSetting;
 import io.corduroy.protocol.frame.Row;
+import io.corduroy.protocol.value.ErrorCode;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;

@@ -1,9 +1,9 @@
 package io.corduroy.server.operation;
 
-import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.DestinationSetting;
-import io.corduroy.protocol.QueueLayout;
+import io.corduroy.protocol.admin.AdminColumn;
+import io.corduroy.protocol.destination.DestinationSetting;
+import io.corduroy.protocol.destination.QueueLayout;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

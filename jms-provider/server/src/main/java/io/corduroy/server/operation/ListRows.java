@@ -1,19 +1,19 @@
 package io.corduroy.server.operation;
 
-import static io.corduroy.protocol.AdminColumn.CLIENT_ID;
-import static io.corduroy.protocol.AdminColumn.CONNECTION;
-import static io.corduroy.protocol.AdminColumn.KIND;
-import static io.corduroy.protocol.AdminColumn.NAME;
-import static io.corduroy.protocol.AdminColumn.PEER;
-import static io.corduroy.protocol.AdminColumn.SUBSCRIPTION;
-import static io.corduroy.protocol.AdminColumn.TOPIC;
-import static io.corduroy.protocol.AdminColumn.USER;
+import static io.corduroy.protocol.admin.AdminColumn.CLIENT_ID;
+import static io.corduroy.protocol.admin.AdminColumn.CONNECTION;
+import static io.corduroy.protocol.admin.AdminColumn.KIND;
+import static io.corduroy.protocol.admin.AdminColumn.NAME;
+import static io.corduroy.protocol.admin.AdminColumn.PEER;
+import static io.corduroy.protocol.admin.AdminColumn.SUBSCRIPTION;
+import static io.corduroy.protocol.admin.AdminColumn.TOPIC;
+import static io.corduroy.protocol.admin.AdminColumn.USER;
 import static io.corduroy.server.operation.PartitionedRows.mergeBy;
 
-import io.corduroy.protocol.AdminArgument;
-import io.corduroy.protocol.AdminColumn;
-import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
+import io.corduroy.protocol.admin.AdminArgument;
+import io.corduroy.protocol.admin.AdminColumn;
+import io.corduroy.protocol.admin.AdminRequest;
 import io.corduroy.protocol.frame.Row;
 import io.corduroy.protocol.routing.NamePattern;
 import java.util.ArrayList;

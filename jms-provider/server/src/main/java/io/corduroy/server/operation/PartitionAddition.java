@@ -1,12 +1,12 @@
 package io.corduroy.server.operation;
 
-import io.corduroy.protocol.AdminArgument;
-import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.DestinationSetting;
-import io.corduroy.protocol.ErrorCode;
-import io.corduroy.protocol.QueueLayout;
+import io.corduroy.protocol.admin.AdminArgument;
+import io.corduroy.protocol.admin.AdminColumn;
+import io.corduroy.protocol.destination.DestinationSetting;
+import io.corduroy.protocol.destination.QueueLayout;
+import io.corduroy.protocol.value.ErrorCode;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package io.corduroy.server.operation;
 
-import io.corduroy.protocol.AdminArgument;
-import io.corduroy.protocol.AdminRequest;
-import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.admin.AdminArgument;
+import io.corduroy.protocol.admin.AdminRequest;
+import io.corduroy.protocol.value.ErrorCode;
 import java.util.List;
 import java.util.Set;
 

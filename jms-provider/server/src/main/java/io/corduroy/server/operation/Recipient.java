@@ -1,6 +1,6 @@
 package io.corduroy.server.operation;
 
-import io.corduroy.protocol.QueueLayout;
+import io.corduroy.protocol.destination.QueueLayout;
 import java.util.Map;
 import java.util.TreeMap;
 

@@ -1,12 +1,12 @@
 package io.corduroy.server.operation;
 
 import io.corduroy.client.engine.Completion;
-import io.corduroy.protocol.AdminArgument;
-import io.corduroy.protocol.AdminColumn;
-import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.DestinationSetting;
+import io.corduroy.protocol.admin.AdminArgument;
+import io.corduroy.protocol.admin.AdminColumn;
+import io.corduroy.protocol.admin.AdminRequest;
+import io.corduroy.protocol.destination.DestinationSetting;
 import io.corduroy.protocol.routing.Binding;
 import io.corduroy.protocol.routing.TopicPattern;
 import io.corduroy.protocol.routing.VirtualQueue;

@@ -1,8 +1,8 @@
 package io.corduroy.server.operation;
 
-import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.admin.AdminColumn;
 import io.corduroy.protocol.frame.Row;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,12 +1,12 @@
 package io.corduroy.server.operation;
 
 import io.corduroy.client.engine.Completion;
-import io.corduroy.protocol.AdminArgument;
-import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.admin.AdminArgument;
+import io.corduroy.protocol.admin.AdminRequest;
 import io.corduroy.protocol.operation.OperationCall;
+import io.corduroy.protocol.value.ErrorCode;
 import io.corduroy.server.operation.AtomicAttempt.Step;
 import java.util.LinkedHashMap;
 import java.util.List;

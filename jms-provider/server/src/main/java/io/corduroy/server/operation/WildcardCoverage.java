@@ -1,9 +1,9 @@
 package io.corduroy.server.operation;
 
-import io.corduroy.protocol.AdminArgument;
-import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.admin.AdminArgument;
+import io.corduroy.protocol.admin.AdminColumn;
 import io.corduroy.protocol.routing.TopicPattern;
 import io.corduroy.transport.loop.Log;
 import java.util.Map;

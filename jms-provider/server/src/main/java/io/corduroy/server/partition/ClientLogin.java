@@ -1,6 +1,6 @@
 package io.corduroy.server.partition;
 
-import io.corduroy.protocol.ClientInstanceId;
+import io.corduroy.protocol.value.ClientInstanceId;
 import io.corduroy.server.login.Identity;
 import java.util.Set;
 

@@ -1,7 +1,7 @@
 package io.corduroy.server.partition;
 
-import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.value.ErrorCode;
 
 /** The response channel from a partition to an attached client; each Attach creates a new one. Thread-safe and non-blocking. */
 public interface ClientPort {

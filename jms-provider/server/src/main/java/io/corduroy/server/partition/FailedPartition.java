@@ -1,8 +1,8 @@
 package io.corduroy.server.partition;
 
-import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.value.ErrorCode;
 
 /** Rejects the commands to a failed partition. */
 final class FailedPartition {

@@ -1,9 +1,9 @@
 package io.corduroy.server.partition;
 
-import io.corduroy.protocol.ClientInstanceId;
-import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.frame.ClientFrame.Command;
 import io.corduroy.protocol.frame.KeptCommand;
+import io.corduroy.protocol.value.ClientInstanceId;
+import io.corduroy.protocol.value.ErrorCode;
 import io.corduroy.transport.loop.Loop;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

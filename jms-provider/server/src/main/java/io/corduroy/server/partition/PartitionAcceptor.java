@@ -1,7 +1,7 @@
 package io.corduroy.server.partition;
 
-import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.frame.ClientFrame;
+import io.corduroy.protocol.value.ClientInstanceId;
 import io.corduroy.transport.loop.Loop;
 
 /** A partition's request handler, as client connections see it. Call its methods on its {@link #loop()} only. */

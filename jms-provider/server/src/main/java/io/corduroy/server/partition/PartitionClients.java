@@ -2,10 +2,10 @@ package io.corduroy.server.partition;
 
 import io.corduroy.broker.ClientInfo;
 import io.corduroy.protocol.AdminVerb;
-import io.corduroy.protocol.ClientInstanceId;
-import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.value.ClientInstanceId;
+import io.corduroy.protocol.value.ErrorCode;
 import io.corduroy.server.access.NodeAccess;
 import java.util.HashMap;
 import java.util.HashSet;

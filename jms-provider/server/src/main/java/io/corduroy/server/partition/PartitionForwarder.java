@@ -1,8 +1,8 @@
 package io.corduroy.server.partition;
 
 import io.corduroy.broker.port.Forwarder;
-import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.admin.AdminRequest;
 import io.corduroy.protocol.operation.OperationCall;
 import java.util.Map;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package io.corduroy.server.partition;
 
 import io.corduroy.broker.PartitionEngine;
 import io.corduroy.log.PartitionLog;
-import io.corduroy.protocol.AdminColumn;
+import io.corduroy.protocol.admin.AdminColumn;
 import io.corduroy.server.metrics.DestinationSnapshot;
 import io.corduroy.server.metrics.FlushMeter;
 import io.corduroy.server.metrics.PartitionSnapshot;

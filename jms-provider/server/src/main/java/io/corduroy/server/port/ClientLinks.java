@@ -1,7 +1,7 @@
 package io.corduroy.server.port;
 
-import io.corduroy.protocol.AccessTokens;
 import io.corduroy.protocol.frame.Heartbeat;
+import io.corduroy.protocol.value.AccessTokens;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.config.OAuthSettings;
 import io.corduroy.server.config.Settings;

@@ -3,8 +3,8 @@ package io.corduroy.server.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.client.engine.Completion;
-import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
+import io.corduroy.protocol.admin.AdminRequest;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.corduroy.server.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.client.engine.Completion;
-import io.corduroy.protocol.MetadataImage;
+import io.corduroy.protocol.destination.MetadataImage;
 import io.corduroy.server.access.NodeAccess;
 import io.corduroy.transport.loop.Loop;
 import java.lang.reflect.Proxy;

@@ -3,9 +3,9 @@ package io.corduroy.server.link;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.client.engine.Completion;
-import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
-import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.admin.AdminRequest;
+import io.corduroy.protocol.value.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

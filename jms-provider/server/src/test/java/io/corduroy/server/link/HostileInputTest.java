@@ -2,8 +2,8 @@ package io.corduroy.server.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.corduroy.protocol.MetadataImage;
 import io.corduroy.protocol.codec.ProtocolCodec;
+import io.corduroy.protocol.destination.MetadataImage;
 import io.corduroy.protocol.frame.ClientFrame.Attach;
 import io.corduroy.protocol.frame.Frame;
 import io.corduroy.protocol.frame.ServerFrame.Attached;

@@ -1,12 +1,12 @@
 package io.corduroy.server.link;
 
-import io.corduroy.protocol.ClientInstanceId;
-import io.corduroy.protocol.Origin;
-import io.corduroy.protocol.ProtocolVersion;
+import io.corduroy.protocol.destination.Origin;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.Frame;
 import io.corduroy.protocol.frame.Heartbeat;
 import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.value.ClientInstanceId;
+import io.corduroy.protocol.value.ProtocolVersion;
 import io.corduroy.transport.CloseReason;
 import io.corduroy.transport.Link;
 import io.corduroy.transport.LinkHandler;

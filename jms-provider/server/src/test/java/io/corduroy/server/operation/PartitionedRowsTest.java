@@ -2,8 +2,8 @@ package io.corduroy.server.operation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
+import io.corduroy.protocol.admin.AdminRequest;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -1,7 +1,7 @@
 package io.corduroy.ra.inbound;
 
 import io.corduroy.client.CorduroyXAConnectionFactory;
-import io.corduroy.protocol.DestinationSpelling;
+import io.corduroy.protocol.admin.DestinationSpelling;
 import jakarta.jms.Queue;
 import jakarta.jms.Session;
 import jakarta.jms.Topic;

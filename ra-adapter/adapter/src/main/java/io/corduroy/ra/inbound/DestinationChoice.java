@@ -3,7 +3,7 @@ package io.corduroy.ra.inbound;
 import io.corduroy.client.CorduroyDestination;
 import io.corduroy.client.CorduroyQueue;
 import io.corduroy.client.CorduroyTopic;
-import io.corduroy.protocol.DestinationSpelling;
+import io.corduroy.protocol.admin.DestinationSpelling;
 import jakarta.jms.Destination;
 import jakarta.jms.InvalidDestinationException;
 import jakarta.jms.JMSException;

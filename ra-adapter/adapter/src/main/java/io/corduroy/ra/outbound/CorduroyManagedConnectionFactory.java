@@ -1,7 +1,7 @@
 package io.corduroy.ra.outbound;
 
 import io.corduroy.client.CorduroyXAConnectionFactory;
-import io.corduroy.protocol.BooleanText;
+import io.corduroy.protocol.value.BooleanText;
 import io.corduroy.ra.BrokerAccess;
 import io.corduroy.ra.BrokerProperties;
 import io.corduroy.ra.CorduroyResourceAdapter;

@@ -7,7 +7,7 @@ import io.corduroy.client.AdminConnection;
 import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.client.CorduroyXAConnectionFactory;
 import io.corduroy.protocol.AdminVerb;
-import io.corduroy.protocol.Origin;
+import io.corduroy.protocol.destination.Origin;
 import io.corduroy.server.Node;
 import io.corduroy.server.config.NodeConfig;
 import jakarta.jms.BytesMessage;

@@ -7,7 +7,7 @@ import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.client.CorduroyXAConnectionFactory;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.MetadataImage;
+import io.corduroy.protocol.destination.MetadataImage;
 import io.corduroy.routing.GroupedOrders.Sending;
 import io.corduroy.server.Node;
 import io.corduroy.server.config.NodeConfig;

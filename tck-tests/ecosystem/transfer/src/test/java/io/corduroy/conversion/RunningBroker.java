@@ -3,7 +3,7 @@ package io.corduroy.conversion;
 import io.corduroy.cli.brokerconfig.ConfigImport;
 import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.DestinationSettings;
+import io.corduroy.protocol.destination.DestinationSettings;
 import io.corduroy.server.Node;
 import io.corduroy.server.admin.AdministrationBean;
 import io.corduroy.server.config.NodeConfig;

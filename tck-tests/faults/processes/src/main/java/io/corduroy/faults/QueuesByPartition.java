@@ -1,7 +1,7 @@
 package io.corduroy.faults;
 
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.MetadataImage;
+import io.corduroy.protocol.destination.MetadataImage;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -6,7 +6,7 @@ import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.harness.ClusterBuilder;
 import io.corduroy.harness.Servers;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.MetadataImage;
+import io.corduroy.protocol.destination.MetadataImage;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;

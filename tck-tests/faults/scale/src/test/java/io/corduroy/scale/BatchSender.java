@@ -2,10 +2,7 @@ package io.corduroy.scale;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.ErrorCode;
-import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.codec.ProtocolCodec;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.Frame;
@@ -14,6 +11,9 @@ import io.corduroy.protocol.message.BodyType;
 import io.corduroy.protocol.message.MessageBatch;
 import io.corduroy.protocol.message.MessageEncoder;
 import io.corduroy.protocol.message.MessageFields;
+import io.corduroy.protocol.value.ClientInstanceId;
+import io.corduroy.protocol.value.ErrorCode;
+import io.corduroy.protocol.value.ProtocolVersion;
 import io.corduroy.transport.CloseReason;
 import io.corduroy.transport.Link;
 import io.corduroy.transport.LinkHandler;

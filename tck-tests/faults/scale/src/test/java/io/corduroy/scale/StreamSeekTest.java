@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.client.AdminConnection;
 import io.corduroy.protocol.AdminVerb;
-import io.corduroy.protocol.VerbSpec;
+import io.corduroy.protocol.admin.VerbSpec;
 import io.corduroy.protocol.stream.Streams;
 import jakarta.jms.BytesMessage;
 import jakarta.jms.Connection;

@@ -11,7 +11,7 @@ import io.corduroy.client.message.MessageDecoder;
 import io.corduroy.client.message.ObjectAllowList;
 import io.corduroy.client.message.ProviderHeaders;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.Origin;
+import io.corduroy.protocol.destination.Origin;
 import io.corduroy.protocol.message.DuplicateDetection;
 import io.corduroy.protocol.message.EncodedMessage;
 import io.corduroy.protocol.message.MalformedMessageException;

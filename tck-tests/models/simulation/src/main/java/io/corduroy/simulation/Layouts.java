@@ -2,9 +2,9 @@ package io.corduroy.simulation;
 
 import io.corduroy.broker.BrokerConfig;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.DestinationSettings;
-import io.corduroy.protocol.InvalidArgumentException;
-import io.corduroy.protocol.QueueLayout;
+import io.corduroy.protocol.destination.DestinationSettings;
+import io.corduroy.protocol.destination.QueueLayout;
+import io.corduroy.protocol.value.InvalidArgumentException;
 import io.corduroy.simulation.node.NodeSettings;
 import io.corduroy.simulation.world.Chance;
 import io.corduroy.simulation.world.World;

@@ -2,7 +2,7 @@ package io.corduroy.simulation;
 
 import io.corduroy.log.sim.SimulatedDisk;
 import io.corduroy.metadata.PartitionCounts;
-import io.corduroy.protocol.DestinationSettings;
+import io.corduroy.protocol.destination.DestinationSettings;
 import io.corduroy.simulation.history.Totals;
 import io.corduroy.simulation.mirror.ClusterSite;
 import io.corduroy.simulation.mirror.Environment;

@@ -1,7 +1,7 @@
 package io.corduroy.simulation;
 
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.MetadataImage;
+import io.corduroy.protocol.destination.MetadataImage;
 import io.corduroy.simulation.script.Destinations;
 import io.corduroy.simulation.script.MessageModel;
 import io.corduroy.simulation.script.Publisher;

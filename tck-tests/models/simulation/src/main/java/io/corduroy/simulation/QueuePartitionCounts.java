@@ -1,9 +1,9 @@
 package io.corduroy.simulation;
 
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.DestinationSetting;
-import io.corduroy.protocol.DestinationSettings;
-import io.corduroy.protocol.InvalidArgumentException;
+import io.corduroy.protocol.destination.DestinationSetting;
+import io.corduroy.protocol.destination.DestinationSettings;
+import io.corduroy.protocol.value.InvalidArgumentException;
 import io.corduroy.simulation.world.Chance;
 import java.util.Map;
 import java.util.function.Function;

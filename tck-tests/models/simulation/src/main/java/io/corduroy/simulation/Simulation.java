@@ -1,8 +1,8 @@
 package io.corduroy.simulation;
 
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.DestinationSettings;
-import io.corduroy.protocol.OverflowPolicy;
+import io.corduroy.protocol.destination.DestinationSettings;
+import io.corduroy.protocol.destination.OverflowPolicy;
 import io.corduroy.simulation.application.Population;
 import io.corduroy.simulation.application.Scenario;
 import io.corduroy.simulation.history.FinalCheck;

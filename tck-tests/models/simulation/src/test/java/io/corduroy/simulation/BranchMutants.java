@@ -1,12 +1,12 @@
 package io.corduroy.simulation;
 
-import io.corduroy.protocol.BranchState;
 import io.corduroy.protocol.frame.ClientFrame.Command;
 import io.corduroy.protocol.frame.ClientFrame.DecideBranch;
 import io.corduroy.protocol.frame.ClientFrame.PrepareBranch;
 import io.corduroy.protocol.frame.ClientFrame.RecoverBranches;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.frame.ServerFrame.BranchDecided;
+import io.corduroy.protocol.value.BranchState;
 import io.corduroy.simulation.node.Mutant;
 import java.util.List;
 import java.util.function.Consumer;

@@ -1,7 +1,6 @@
 package io.corduroy.simulation;
 
-import io.corduroy.protocol.LaneRange;
-import io.corduroy.protocol.Origin;
+import io.corduroy.protocol.destination.Origin;
 import io.corduroy.protocol.frame.ClientFrame.Acknowledge;
 import io.corduroy.protocol.frame.ClientFrame.CloseConsumer;
 import io.corduroy.protocol.frame.ClientFrame.Command;
@@ -13,6 +12,7 @@ import io.corduroy.protocol.frame.ClientFrame.Release;
 import io.corduroy.protocol.frame.ClientFrame.Rollback;
 import io.corduroy.protocol.frame.ClientFrame.Send;
 import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.value.LaneRange;
 import io.corduroy.simulation.node.Mutant;
 import java.util.HashSet;
 import java.util.List;

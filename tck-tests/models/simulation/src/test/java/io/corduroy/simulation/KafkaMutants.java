@@ -2,8 +2,7 @@ package io.corduroy.simulation;
 
 import io.corduroy.broker.PartitionMessage;
 import io.corduroy.broker.kafka.TransactionStep;
-import io.corduroy.protocol.AppendStatus;
-import io.corduroy.protocol.SubscriptionSpec;
+import io.corduroy.protocol.destination.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ClientFrame.Append;
 import io.corduroy.protocol.frame.ClientFrame.Command;
@@ -17,6 +16,7 @@ import io.corduroy.protocol.transaction.TransactionRequest.Add;
 import io.corduroy.protocol.transaction.TransactionRequest.CommitOffsets;
 import io.corduroy.protocol.transaction.TransactionRequest.End;
 import io.corduroy.protocol.transaction.TransactionRequest.Init;
+import io.corduroy.protocol.value.AppendStatus;
 import io.corduroy.simulation.node.Mutant;
 import java.util.HashMap;
 import java.util.List;

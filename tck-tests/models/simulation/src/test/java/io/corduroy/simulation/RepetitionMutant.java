@@ -1,6 +1,6 @@
 package io.corduroy.simulation;
 
-import io.corduroy.protocol.Origin;
+import io.corduroy.protocol.destination.Origin;
 import io.corduroy.protocol.frame.ClientFrame.Command;
 import io.corduroy.protocol.frame.ClientFrame.Send;
 import io.corduroy.protocol.frame.ClientFrame.SendChunk;

@@ -8,7 +8,6 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
-import com.tngtech.archunit.junit.ArchIgnore;
 import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import java.io.IOException;
@@ -58,7 +57,6 @@ class ModuleDescriptorsTest {
     }
 
     @ArchTest
-    @ArchIgnore(reason = "the package io.corduroy.protocol still holds internal classes")
     static void theProtocolExportsTheTypesOfTheManual(JavaClasses classes) throws IOException {
         assertThat(exportedTypes(classes, PROTOCOL)).containsExactlyInAnyOrderElementsOf(supportedTypes(PROTOCOL));
     }

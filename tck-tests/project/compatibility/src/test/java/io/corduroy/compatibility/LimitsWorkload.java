@@ -3,7 +3,7 @@ package io.corduroy.compatibility;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.protocol.AdminVerb;
-import io.corduroy.protocol.DestinationSetting;
+import io.corduroy.protocol.destination.DestinationSetting;
 import jakarta.jms.Destination;
 import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;

@@ -59,7 +59,9 @@ final class PublicApiTest {
                 .removeIf(method ->
                         method.getParameters().stream().anyMatch(taken -> PromisedTypes.isInternal(taken.getType()))));
         // An application cannot use a result of an internal type either.
-        classes.forEach(each -> each.getMethods().removeIf(method -> method.getReturnType().getOldGenericTypes().stream().anyMatch(type -> PromisedTypes.isInternal(type.getType()))));
+        classes.forEach(each -> each.getMethods()
+                .removeIf(method -> method.getReturnType().getOldGenericTypes().stream()
+                        .anyMatch(type -> PromisedTypes.isInternal(type.getType()))));
         // The manual shows only the constants of AdminVerb.
         classes.stream()
                 .filter(each -> each.getFullyQualifiedName().equals("io.corduroy.protocol.AdminVerb"))

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.client.AdminConnection;
 import io.corduroy.protocol.AdminVerb;
-import io.corduroy.protocol.Origin;
+import io.corduroy.protocol.destination.Origin;
 import jakarta.jms.Connection;
 import jakarta.jms.DeliveryMode;
 import jakarta.jms.JMSException;

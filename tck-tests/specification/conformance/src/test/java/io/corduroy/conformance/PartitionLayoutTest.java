@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.corduroy.client.AdminConnection;
 import io.corduroy.harness.Await;
-import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.QueueLayout;
+import io.corduroy.protocol.admin.AdminArgument;
+import io.corduroy.protocol.destination.QueueLayout;
 import io.corduroy.protocol.stream.Streams;
 import jakarta.jms.Connection;
 import jakarta.jms.Destination;

@@ -1,8 +1,8 @@
 package io.corduroy.broker.state.client;
 
 import io.corduroy.broker.collection.NumberMap;
-import io.corduroy.protocol.ClientInstanceId;
-import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.value.ClientInstanceId;
+import io.corduroy.protocol.value.ErrorCode;
 import org.jspecify.annotations.Nullable;
 
 /** A client instance that is attached to the partition: connected, or expected to reconnect. */

@@ -1,7 +1,7 @@
 package io.corduroy.broker.state.client;
 
 import io.corduroy.broker.collection.NumberMap;
-import io.corduroy.protocol.ClientInstanceId;
+import io.corduroy.protocol.value.ClientInstanceId;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package io.corduroy.broker.state.destination;
 
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.QueueLayout;
-import io.corduroy.protocol.SubscriptionSpec;
+import io.corduroy.protocol.destination.QueueLayout;
+import io.corduroy.protocol.destination.SubscriptionSpec;
 import java.util.regex.Pattern;
 
 /**

@@ -9,7 +9,7 @@ import io.corduroy.broker.state.destination.Subscription;
 import io.corduroy.broker.state.destination.TopicRoutes;
 import io.corduroy.broker.state.destination.UseClock;
 import io.corduroy.broker.tuning.Tuning;
-import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.value.LaneRange;
 import io.corduroy.selector.Selector;
 import io.corduroy.selector.SelectorException;
 import java.util.LinkedHashSet;

@@ -6,8 +6,8 @@ import io.corduroy.broker.record.MoveReason;
 import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.broker.state.destination.DestinationCounters;
 import io.corduroy.broker.state.destination.Subscription;
-import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.stream.Streams;
+import io.corduroy.protocol.value.LaneRange;
 
 /**
  * Moves messages to the end of a queue. The new entry references the same record, so the message keeps its JMSMessageID

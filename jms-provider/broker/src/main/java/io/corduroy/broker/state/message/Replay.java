@@ -5,7 +5,7 @@ import io.corduroy.broker.lane.ReplayCursor;
 import io.corduroy.broker.record.ReplayKind;
 import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.broker.state.destination.Subscription;
-import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.value.LaneRange;
 import io.corduroy.selector.Selector;
 import org.jspecify.annotations.Nullable;
 

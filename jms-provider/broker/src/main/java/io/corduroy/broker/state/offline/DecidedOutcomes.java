@@ -5,9 +5,9 @@ import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.kafka.JoinedProducer;
 import io.corduroy.broker.state.transaction.PreparedTransaction;
 import io.corduroy.broker.state.transaction.Transaction;
-import io.corduroy.protocol.BranchId;
 import io.corduroy.protocol.transaction.TransactionState;
 import io.corduroy.protocol.transaction.TransactionView;
+import io.corduroy.protocol.value.BranchId;
 import java.util.List;
 import java.util.Optional;
 

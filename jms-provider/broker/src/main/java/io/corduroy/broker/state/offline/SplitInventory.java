@@ -9,7 +9,7 @@ import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.broker.state.destination.Subscription;
 import io.corduroy.broker.state.kafka.StoredGroup;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.DestinationSettings;
+import io.corduroy.protocol.destination.DestinationSettings;
 import io.corduroy.protocol.group.GroupRequest;
 import io.corduroy.protocol.transaction.TransactionRequest;
 import io.corduroy.protocol.transaction.TransactionView;

@@ -1,6 +1,6 @@
 package io.corduroy.broker.state.transaction;
 
-import io.corduroy.protocol.BranchId;
+import io.corduroy.protocol.value.BranchId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

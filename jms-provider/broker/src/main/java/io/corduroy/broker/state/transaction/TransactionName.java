@@ -1,6 +1,6 @@
 package io.corduroy.broker.state.transaction;
 
-import io.corduroy.protocol.ClientInstanceId;
+import io.corduroy.protocol.value.ClientInstanceId;
 
 /**
  * The cluster-wide name of a transaction; never reused.

@@ -2,8 +2,8 @@ package io.corduroy.broker.state.transaction;
 
 import io.corduroy.broker.record.BranchFields;
 import io.corduroy.broker.record.Varints;
-import io.corduroy.protocol.BranchId;
-import io.corduroy.protocol.BranchState;
+import io.corduroy.protocol.value.BranchId;
+import io.corduroy.protocol.value.BranchState;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;

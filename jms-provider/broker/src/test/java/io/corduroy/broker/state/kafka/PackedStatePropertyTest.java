@@ -6,7 +6,7 @@ import io.corduroy.broker.record.BatchRecord;
 import io.corduroy.broker.record.Varints;
 import io.corduroy.broker.state.checkpoint.ItemType;
 import io.corduroy.broker.state.checkpoint.ItemWriter;
-import io.corduroy.protocol.QueueLayout;
+import io.corduroy.protocol.destination.QueueLayout;
 import io.corduroy.protocol.group.GroupOffset;
 import io.corduroy.protocol.group.GroupWriter;
 import java.nio.ByteBuffer;

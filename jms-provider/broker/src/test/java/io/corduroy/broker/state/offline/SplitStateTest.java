@@ -16,7 +16,7 @@ import io.corduroy.log.LogConfig;
 import io.corduroy.log.PartitionLog;
 import io.corduroy.log.sim.SimulatedDisk;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.MetadataImage;
+import io.corduroy.protocol.destination.MetadataImage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;

@@ -1,12 +1,12 @@
 package io.corduroy.client.engine;
 
-import io.corduroy.protocol.AdminArgument;
-import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.ErrorCode;
-import io.corduroy.protocol.InvalidArgumentException;
-import io.corduroy.protocol.VerbSpec;
+import io.corduroy.protocol.admin.AdminArgument;
+import io.corduroy.protocol.admin.AdminRequest;
+import io.corduroy.protocol.admin.VerbSpec;
+import io.corduroy.protocol.value.ErrorCode;
+import io.corduroy.protocol.value.InvalidArgumentException;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.corduroy.client.engine;
 
 import io.corduroy.client.engine.PendingRequest.Repetition;
-import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.frame.ClientFrame.AwaitRoom;
 import io.corduroy.protocol.frame.ClientFrame.ExceedLimit;
 import io.corduroy.protocol.frame.ServerFrame.SendRejected;
+import io.corduroy.protocol.value.ErrorCode;
 import io.corduroy.transport.loop.Log;
 import java.util.List;
 

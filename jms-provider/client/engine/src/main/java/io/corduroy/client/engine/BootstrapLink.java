@@ -1,15 +1,15 @@
 package io.corduroy.client.engine;
 
-import io.corduroy.protocol.AccessTokens;
-import io.corduroy.protocol.ErrorCode;
-import io.corduroy.protocol.Inspection;
-import io.corduroy.protocol.ProtocolVersion;
-import io.corduroy.protocol.Times;
+import io.corduroy.protocol.admin.Inspection;
 import io.corduroy.protocol.codec.FrameCheck;
 import io.corduroy.protocol.frame.ClientFrame.Bye;
 import io.corduroy.protocol.frame.ClientFrame.Command;
 import io.corduroy.protocol.frame.ClientFrame.Hello;
 import io.corduroy.protocol.frame.ServerFrame.Refused;
+import io.corduroy.protocol.value.AccessTokens;
+import io.corduroy.protocol.value.ErrorCode;
+import io.corduroy.protocol.value.ProtocolVersion;
+import io.corduroy.protocol.value.Times;
 import io.corduroy.transport.loop.Log;
 import java.util.Optional;
 import java.util.random.RandomGenerator;

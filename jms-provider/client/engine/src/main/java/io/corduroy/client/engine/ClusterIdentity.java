@@ -1,9 +1,9 @@
 package io.corduroy.client.engine;
 
-import io.corduroy.protocol.ErrorCode;
-import io.corduroy.protocol.MetadataImage;
-import io.corduroy.protocol.MetadataImage.PartitionInfo;
+import io.corduroy.protocol.destination.MetadataImage;
+import io.corduroy.protocol.destination.MetadataImage.PartitionInfo;
 import io.corduroy.protocol.frame.ServerFrame.Refused;
+import io.corduroy.protocol.value.ErrorCode;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,10 +1,10 @@
 package io.corduroy.client.engine;
 
 import io.corduroy.client.engine.PendingRequest.Repetition;
-import io.corduroy.protocol.ErrorCode;
-import io.corduroy.protocol.LaneRange;
-import io.corduroy.protocol.LaneRangeSet;
 import io.corduroy.protocol.frame.ClientFrame;
+import io.corduroy.protocol.value.ErrorCode;
+import io.corduroy.protocol.value.LaneRange;
+import io.corduroy.protocol.value.LaneRangeSet;
 import java.util.List;
 
 /** Closes consumers at the broker, on request or because a partition has closed one of their queue partitions. */

@@ -1,12 +1,12 @@
 package io.corduroy.client.engine;
 
 import io.corduroy.client.engine.PendingRequest.Repetition;
-import io.corduroy.protocol.ErrorCode;
-import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.codec.FrameCheck;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer.Mode;
 import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.value.ErrorCode;
+import io.corduroy.protocol.value.LaneRange;
 import java.nio.ByteBuffer;
 import java.util.HashSet;
 import java.util.List;

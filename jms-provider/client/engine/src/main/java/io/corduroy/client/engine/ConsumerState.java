@@ -1,10 +1,10 @@
 package io.corduroy.client.engine;
 
-import io.corduroy.protocol.LaneRange;
-import io.corduroy.protocol.LaneRangeSet;
-import io.corduroy.protocol.SubscriptionSpec.Kind;
+import io.corduroy.protocol.destination.SubscriptionSpec.Kind;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer.Mode;
 import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.value.LaneRange;
+import io.corduroy.protocol.value.LaneRangeSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;

@@ -1,11 +1,11 @@
 package io.corduroy.client.engine;
 
-import io.corduroy.protocol.LaneRange;
-import io.corduroy.protocol.MessageAddress;
-import io.corduroy.protocol.Origin;
+import io.corduroy.protocol.destination.Origin;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.message.EncodedMessage;
 import io.corduroy.protocol.message.MalformedMessageException;
+import io.corduroy.protocol.value.LaneRange;
+import io.corduroy.protocol.value.MessageAddress;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -1,8 +1,8 @@
 package io.corduroy.client.engine;
 
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.DestinationSetting;
-import io.corduroy.protocol.QueueLayout;
+import io.corduroy.protocol.destination.DestinationSetting;
+import io.corduroy.protocol.destination.QueueLayout;
 import io.corduroy.protocol.routing.TopicPattern;
 import java.util.ArrayList;
 import java.util.List;

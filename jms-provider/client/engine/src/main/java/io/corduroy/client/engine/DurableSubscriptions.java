@@ -1,10 +1,10 @@
 package io.corduroy.client.engine;
 
 import io.corduroy.client.engine.PendingRequest.Repetition;
-import io.corduroy.protocol.ErrorCode;
-import io.corduroy.protocol.MetadataImage.PartitionInfo;
-import io.corduroy.protocol.SubscriptionSpec;
+import io.corduroy.protocol.destination.MetadataImage.PartitionInfo;
+import io.corduroy.protocol.destination.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame;
+import io.corduroy.protocol.value.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,6 +1,6 @@
 package io.corduroy.client.engine;
 
-import io.corduroy.protocol.ClientInstanceId;
+import io.corduroy.protocol.value.ClientInstanceId;
 import java.util.List;
 
 /**

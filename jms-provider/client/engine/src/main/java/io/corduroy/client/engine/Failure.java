@@ -1,7 +1,7 @@
 package io.corduroy.client.engine;
 
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.value.ErrorCode;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 

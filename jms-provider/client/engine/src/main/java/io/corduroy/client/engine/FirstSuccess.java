@@ -1,6 +1,6 @@
 package io.corduroy.client.engine;
 
-import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.value.ErrorCode;
 import java.util.Optional;
 
 /** Combines all partitions' responses about a subscription: one must have it, and none that has it may reject. */

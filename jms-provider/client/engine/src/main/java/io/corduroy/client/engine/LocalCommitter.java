@@ -2,8 +2,8 @@ package io.corduroy.client.engine;
 
 import io.corduroy.client.engine.PendingRequest.Repetition;
 import io.corduroy.client.engine.TransactionState.Part;
-import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.frame.ClientFrame;
+import io.corduroy.protocol.value.ErrorCode;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;

@@ -1,10 +1,8 @@
 package io.corduroy.client.engine;
 
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.ErrorCode;
-import io.corduroy.protocol.MetadataImage;
-import io.corduroy.protocol.MetadataImage.PartitionInfo;
-import io.corduroy.protocol.ProtocolVersion;
+import io.corduroy.protocol.destination.MetadataImage;
+import io.corduroy.protocol.destination.MetadataImage.PartitionInfo;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ClientFrame.Attach;
 import io.corduroy.protocol.frame.ClientFrame.Command;
@@ -15,6 +13,8 @@ import io.corduroy.protocol.frame.ServerFrame.Failed;
 import io.corduroy.protocol.frame.ServerFrame.Image;
 import io.corduroy.protocol.frame.ServerFrame.Refused;
 import io.corduroy.protocol.frame.ServerFrame.Welcome;
+import io.corduroy.protocol.value.ErrorCode;
+import io.corduroy.protocol.value.ProtocolVersion;
 import io.corduroy.transport.loop.Log;
 import java.util.ArrayList;
 import java.util.HashMap;

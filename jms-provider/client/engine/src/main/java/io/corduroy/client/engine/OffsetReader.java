@@ -1,9 +1,9 @@
 package io.corduroy.client.engine;
 
-import io.corduroy.protocol.ErrorCode;
-import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.stream.StreamStart;
+import io.corduroy.protocol.value.ErrorCode;
+import io.corduroy.protocol.value.LaneRange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.corduroy.client.engine;
 
-import io.corduroy.protocol.MetadataImage.PartitionInfo;
+import io.corduroy.protocol.destination.MetadataImage.PartitionInfo;
 import io.corduroy.protocol.frame.ClientFrame.Attach;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.frame.ServerFrame.Attached;

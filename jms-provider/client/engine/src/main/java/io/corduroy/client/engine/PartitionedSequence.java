@@ -1,6 +1,6 @@
 package io.corduroy.client.engine;
 
-import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.value.LaneRange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;

@@ -1,12 +1,12 @@
 package io.corduroy.client.engine;
 
 import io.corduroy.client.engine.PendingRequest.Repetition;
-import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.codec.FrameCheck;
 import io.corduroy.protocol.frame.ClientFrame.Command;
 import io.corduroy.protocol.frame.FrameVersions;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.frame.ServerFrame.Failed;
+import io.corduroy.protocol.value.ErrorCode;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

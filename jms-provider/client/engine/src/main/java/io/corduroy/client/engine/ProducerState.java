@@ -1,9 +1,9 @@
 package io.corduroy.client.engine;
 
-import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.frame.ServerFrame.ChunkConfirmed;
 import io.corduroy.protocol.frame.ServerFrame.SendConfirmed;
 import io.corduroy.protocol.frame.ServerFrame.SendRejected;
+import io.corduroy.protocol.value.ErrorCode;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,13 +1,13 @@
 package io.corduroy.client.engine;
 
-import io.corduroy.protocol.LaneRange;
-import io.corduroy.protocol.LaneRangeSet;
-import io.corduroy.protocol.MessageIdentity;
-import io.corduroy.protocol.Origin;
+import io.corduroy.protocol.destination.Origin;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.stream.StreamCursor;
 import io.corduroy.protocol.stream.Streams;
+import io.corduroy.protocol.value.LaneRange;
+import io.corduroy.protocol.value.LaneRangeSet;
+import io.corduroy.protocol.value.MessageIdentity;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.List;

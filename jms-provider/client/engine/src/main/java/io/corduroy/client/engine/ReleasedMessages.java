@@ -1,7 +1,7 @@
 package io.corduroy.client.engine;
 
-import io.corduroy.protocol.LaneRange;
-import io.corduroy.protocol.LaneRangeSet;
+import io.corduroy.protocol.value.LaneRange;
+import io.corduroy.protocol.value.LaneRangeSet;
 import java.util.List;
 
 /**

@@ -1,15 +1,15 @@
 package io.corduroy.client.engine;
 
 import io.corduroy.client.engine.PendingRequest.Repetition;
-import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
-import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.ErrorCode;
-import io.corduroy.protocol.QueueLayout;
-import io.corduroy.protocol.WireFeature;
+import io.corduroy.protocol.admin.AdminRequest;
+import io.corduroy.protocol.destination.QueueLayout;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.routing.TopicPattern;
+import io.corduroy.protocol.value.ClientInstanceId;
+import io.corduroy.protocol.value.ErrorCode;
+import io.corduroy.protocol.value.WireFeature;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,10 +1,10 @@
 package io.corduroy.client.engine;
 
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.LaneRange;
-import io.corduroy.protocol.LogPoint;
-import io.corduroy.protocol.MetadataImage;
-import io.corduroy.protocol.MetadataImage.PartitionInfo;
+import io.corduroy.protocol.destination.MetadataImage;
+import io.corduroy.protocol.destination.MetadataImage.PartitionInfo;
+import io.corduroy.protocol.value.LaneRange;
+import io.corduroy.protocol.value.LogPoint;
 import io.corduroy.transport.loop.Log;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,8 +1,8 @@
 package io.corduroy.client.engine;
 
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.PartitionSet;
-import io.corduroy.protocol.QueueLayout;
+import io.corduroy.protocol.destination.PartitionSet;
+import io.corduroy.protocol.destination.QueueLayout;
 import io.corduroy.protocol.message.DuplicateDetection;
 import java.nio.ByteBuffer;
 

@@ -1,6 +1,6 @@
 package io.corduroy.client.engine;
 
-import io.corduroy.protocol.MetadataImage;
+import io.corduroy.protocol.destination.MetadataImage;
 import java.util.List;
 import java.util.Map;
 

@@ -1,7 +1,7 @@
 package io.corduroy.client.engine;
 
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.Origin;
+import io.corduroy.protocol.destination.Origin;
 import java.nio.ByteBuffer;
 
 /**

@@ -1,10 +1,10 @@
 package io.corduroy.client.engine;
 
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.ErrorCode;
-import io.corduroy.protocol.PartitionSet;
-import io.corduroy.protocol.QueueLayout;
+import io.corduroy.protocol.destination.PartitionSet;
+import io.corduroy.protocol.destination.QueueLayout;
 import io.corduroy.protocol.frame.ClientFrame.SendChunk;
+import io.corduroy.protocol.value.ErrorCode;
 import java.util.Optional;
 
 /**

@@ -1,13 +1,13 @@
 package io.corduroy.client.engine;
 
 import io.corduroy.client.engine.PendingRequest.Repetition;
-import io.corduroy.protocol.ErrorCode;
-import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.consumer.ConsumerOptions;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame.Attached;
 import io.corduroy.protocol.frame.ServerFrame.DestinationOpened;
 import io.corduroy.protocol.frame.ServerFrame.ProducerOpened;
+import io.corduroy.protocol.value.ErrorCode;
+import io.corduroy.protocol.value.LaneRange;
 import io.corduroy.transport.loop.Log;
 import java.util.List;
 import java.util.Map;

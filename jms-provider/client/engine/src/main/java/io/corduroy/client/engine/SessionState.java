@@ -1,6 +1,6 @@
 package io.corduroy.client.engine;
 
-import io.corduroy.protocol.TransactionNumber;
+import io.corduroy.protocol.value.TransactionNumber;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;

@@ -1,11 +1,11 @@
 package io.corduroy.client.engine;
 
-import io.corduroy.protocol.ErrorCode;
-import io.corduroy.protocol.InvalidArgumentException;
-import io.corduroy.protocol.LaneRange;
-import io.corduroy.protocol.LaneRangeSet;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.stream.StreamStart;
+import io.corduroy.protocol.value.ErrorCode;
+import io.corduroy.protocol.value.InvalidArgumentException;
+import io.corduroy.protocol.value.LaneRange;
+import io.corduroy.protocol.value.LaneRangeSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;

@@ -1,7 +1,7 @@
 package io.corduroy.client.engine;
 
-import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.frame.ClientFrame;
+import io.corduroy.protocol.value.LaneRange;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,14 +1,14 @@
 package io.corduroy.client.engine;
 
-import io.corduroy.protocol.BranchState;
-import io.corduroy.protocol.ErrorCode;
-import io.corduroy.protocol.LaneRange;
-import io.corduroy.protocol.MetadataImage;
-import io.corduroy.protocol.Origin;
-import io.corduroy.protocol.ProtocolVersion;
+import io.corduroy.protocol.destination.MetadataImage;
+import io.corduroy.protocol.destination.Origin;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.FrameType;
 import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.value.BranchState;
+import io.corduroy.protocol.value.ErrorCode;
+import io.corduroy.protocol.value.LaneRange;
+import io.corduroy.protocol.value.ProtocolVersion;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -139,7 +139,7 @@ public final class BrokerTwin extends RecordingOutbox {
 
     static EngineConfig config(long reconnectTimeoutMs) {
         return new EngineConfig(
-                new io.corduroy.protocol.ClientInstanceId(1, 2),
+                new io.corduroy.protocol.value.ClientInstanceId(1, 2),
                 List.of("a:1", "b:2"),
                 "",
                 "",

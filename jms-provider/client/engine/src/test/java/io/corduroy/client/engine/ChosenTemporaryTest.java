@@ -2,11 +2,11 @@ package io.corduroy.client.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.corduroy.protocol.AdminRequest;
-import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.admin.AdminRequest;
 import io.corduroy.protocol.frame.ClientFrame;
+import io.corduroy.protocol.value.ClientInstanceId;
+import io.corduroy.protocol.value.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -2,11 +2,11 @@ package io.corduroy.client.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.corduroy.protocol.BranchId;
-import io.corduroy.protocol.ClientInstanceId;
-import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.value.BranchId;
+import io.corduroy.protocol.value.ClientInstanceId;
+import io.corduroy.protocol.value.ErrorCode;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -3,11 +3,11 @@ package io.corduroy.client.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.LaneRange;
-import io.corduroy.protocol.LaneRangeSet;
-import io.corduroy.protocol.Origin;
-import io.corduroy.protocol.SubscriptionSpec;
+import io.corduroy.protocol.destination.Origin;
+import io.corduroy.protocol.destination.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer.Mode;
+import io.corduroy.protocol.value.LaneRange;
+import io.corduroy.protocol.value.LaneRangeSet;
 import java.nio.ByteBuffer;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -3,9 +3,9 @@ package io.corduroy.client.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.protocol.AdminVerb;
-import io.corduroy.protocol.ErrorCode;
-import io.corduroy.protocol.SubscriptionSpec;
+import io.corduroy.protocol.destination.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame;
+import io.corduroy.protocol.value.ErrorCode;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -2,13 +2,9 @@ package io.corduroy.client.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.ErrorCode;
-import io.corduroy.protocol.LaneRange;
-import io.corduroy.protocol.MetadataImage;
-import io.corduroy.protocol.MetadataImage.PartitionInfo;
-import io.corduroy.protocol.ProtocolVersion;
+import io.corduroy.protocol.destination.MetadataImage;
+import io.corduroy.protocol.destination.MetadataImage.PartitionInfo;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ClientFrame.Admin;
 import io.corduroy.protocol.frame.ClientFrame.Attach;
@@ -22,6 +18,10 @@ import io.corduroy.protocol.frame.ServerFrame.Failed;
 import io.corduroy.protocol.frame.ServerFrame.Image;
 import io.corduroy.protocol.frame.ServerFrame.Refused;
 import io.corduroy.protocol.frame.ServerFrame.Welcome;
+import io.corduroy.protocol.value.ClientInstanceId;
+import io.corduroy.protocol.value.ErrorCode;
+import io.corduroy.protocol.value.LaneRange;
+import io.corduroy.protocol.value.ProtocolVersion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -2,10 +2,10 @@ package io.corduroy.client.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.stream.StreamCursor;
 import io.corduroy.protocol.stream.Streams;
+import io.corduroy.protocol.value.LaneRange;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

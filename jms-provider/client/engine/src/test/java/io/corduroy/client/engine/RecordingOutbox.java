@@ -1,8 +1,8 @@
 package io.corduroy.client.engine;
 
-import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.value.LaneRange;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,8 +2,8 @@ package io.corduroy.client.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.frame.ClientFrame;
+import io.corduroy.protocol.value.LaneRange;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -3,8 +3,8 @@ package io.corduroy.client.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.frame.ClientFrame;
+import io.corduroy.protocol.value.ErrorCode;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.List;

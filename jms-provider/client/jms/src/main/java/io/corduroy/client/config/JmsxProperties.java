@@ -1,8 +1,8 @@
 package io.corduroy.client.config;
 
-import io.corduroy.protocol.NearestName;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.message.SenderProperties;
+import io.corduroy.protocol.value.NearestName;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

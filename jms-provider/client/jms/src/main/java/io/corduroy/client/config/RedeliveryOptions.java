@@ -1,9 +1,9 @@
 package io.corduroy.client.config;
 
-import io.corduroy.protocol.DestinationSetting;
-import io.corduroy.protocol.DestinationSettings;
-import io.corduroy.protocol.DestinationSpelling;
-import io.corduroy.protocol.InvalidArgumentException;
+import io.corduroy.protocol.admin.DestinationSpelling;
+import io.corduroy.protocol.destination.DestinationSetting;
+import io.corduroy.protocol.destination.DestinationSettings;
+import io.corduroy.protocol.value.InvalidArgumentException;
 import io.corduroy.transport.loop.Log;
 import java.util.LinkedHashMap;
 import java.util.List;

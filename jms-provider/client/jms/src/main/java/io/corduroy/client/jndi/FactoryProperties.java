@@ -4,7 +4,7 @@ import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.client.CorduroyXAConnectionFactory;
 import io.corduroy.client.url.ForeignOptions;
 import io.corduroy.client.url.ForeignUrls;
-import io.corduroy.protocol.BooleanText;
+import io.corduroy.protocol.value.BooleanText;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;

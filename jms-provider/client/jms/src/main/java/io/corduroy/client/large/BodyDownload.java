@@ -5,7 +5,7 @@ import io.corduroy.client.error.JmsExceptions;
 import io.corduroy.client.link.ConnectionCore;
 import io.corduroy.client.link.PendingResponse;
 import io.corduroy.client.message.LargeBody;
-import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.value.ErrorCode;
 import jakarta.jms.JMSException;
 import java.io.IOException;
 import java.io.InputStream;

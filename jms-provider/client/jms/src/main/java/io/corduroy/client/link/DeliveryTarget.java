@@ -2,7 +2,7 @@ package io.corduroy.client.link;
 
 import io.corduroy.client.engine.Delivery;
 import io.corduroy.client.engine.Failure;
-import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.value.LaneRange;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;

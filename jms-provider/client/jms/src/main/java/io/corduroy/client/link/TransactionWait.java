@@ -2,7 +2,7 @@ package io.corduroy.client.link;
 
 import io.corduroy.client.engine.ClientEngine;
 import io.corduroy.client.engine.Failure;
-import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.value.ErrorCode;
 import jakarta.jms.JMSException;
 import java.util.Optional;
 import java.util.function.BiConsumer;

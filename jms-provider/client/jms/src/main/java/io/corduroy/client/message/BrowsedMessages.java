@@ -1,6 +1,6 @@
 package io.corduroy.client.message;
 
-import io.corduroy.protocol.MessageAddress;
+import io.corduroy.protocol.value.MessageAddress;
 import jakarta.jms.Message;
 import java.util.Enumeration;
 

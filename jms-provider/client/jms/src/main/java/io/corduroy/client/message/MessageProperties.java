@@ -1,6 +1,6 @@
 package io.corduroy.client.message;
 
-import io.corduroy.protocol.Origin;
+import io.corduroy.protocol.destination.Origin;
 import io.corduroy.protocol.message.EncodedMessage;
 import io.corduroy.protocol.message.MessageFields;
 import io.corduroy.protocol.message.SenderProperties;

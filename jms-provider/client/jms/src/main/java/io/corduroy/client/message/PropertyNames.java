@@ -1,8 +1,8 @@
 package io.corduroy.client.message;
 
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.DestinationText;
-import io.corduroy.protocol.Origin;
+import io.corduroy.protocol.destination.DestinationText;
+import io.corduroy.protocol.destination.Origin;
 import io.corduroy.protocol.message.DuplicateDetection;
 import io.corduroy.protocol.message.SenderProperties;
 import io.corduroy.protocol.stream.Streams;

@@ -1,7 +1,7 @@
 package io.corduroy.client.message;
 
-import io.corduroy.protocol.MessageIdentity;
-import io.corduroy.protocol.Origin;
+import io.corduroy.protocol.destination.Origin;
+import io.corduroy.protocol.value.MessageIdentity;
 import jakarta.jms.Destination;
 import org.jspecify.annotations.Nullable;
 

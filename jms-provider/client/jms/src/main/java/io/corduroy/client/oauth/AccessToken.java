@@ -2,7 +2,7 @@ package io.corduroy.client.oauth;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.corduroy.protocol.AccessTokens;
+import io.corduroy.protocol.value.AccessTokens;
 import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.corduroy.client.oauth;
 
-import io.corduroy.protocol.AccessTokens;
+import io.corduroy.protocol.value.AccessTokens;
 import jakarta.jms.JMSSecurityException;
 import java.util.Optional;
 import java.util.stream.Stream;

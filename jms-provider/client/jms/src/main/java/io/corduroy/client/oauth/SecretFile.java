@@ -1,6 +1,6 @@
 package io.corduroy.client.oauth;
 
-import io.corduroy.protocol.AccessTokens;
+import io.corduroy.protocol.value.AccessTokens;
 import io.corduroy.transport.text.TextInput;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.corduroy.client.receive;
 
 import io.corduroy.client.engine.Delivery;
-import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.value.LaneRange;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

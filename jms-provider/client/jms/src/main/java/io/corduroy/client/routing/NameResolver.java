@@ -12,7 +12,7 @@ import io.corduroy.client.error.JmsExceptions;
 import io.corduroy.client.link.ConnectionCore;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.SubscriptionSpec;
+import io.corduroy.protocol.destination.SubscriptionSpec;
 import jakarta.jms.JMSException;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.corduroy.client.send;
 
-import io.corduroy.protocol.Times;
+import io.corduroy.protocol.value.Times;
 import jakarta.jms.JMSException;
 
 /**

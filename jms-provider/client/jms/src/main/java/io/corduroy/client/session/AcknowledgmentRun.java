@@ -4,7 +4,7 @@ import io.corduroy.client.engine.ClientEngine;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Delivery;
 import io.corduroy.client.link.ConnectionCore;
-import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.value.LaneRange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;

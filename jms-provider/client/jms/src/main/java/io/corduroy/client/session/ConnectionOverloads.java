@@ -1,7 +1,7 @@
 package io.corduroy.client.session;
 
 import io.corduroy.client.spi.MessagingDomain;
-import io.corduroy.protocol.SubscriptionSpec.Kind;
+import io.corduroy.protocol.destination.SubscriptionSpec.Kind;
 import jakarta.jms.ConnectionConsumer;
 import jakarta.jms.Destination;
 import jakarta.jms.JMSException;

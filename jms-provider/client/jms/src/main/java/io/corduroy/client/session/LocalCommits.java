@@ -6,7 +6,7 @@ import io.corduroy.client.engine.Nothing;
 import io.corduroy.client.link.ConnectionCore;
 import io.corduroy.client.link.PendingResponse;
 import io.corduroy.client.link.TransactionWait;
-import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.value.LaneRange;
 import jakarta.jms.JMSException;
 import java.util.List;
 import java.util.Map;

@@ -6,7 +6,7 @@ import io.corduroy.client.engine.ConsumerSpec;
 import io.corduroy.client.engine.routing.ConsumerTarget;
 import io.corduroy.client.link.ConnectionCore;
 import io.corduroy.client.routing.NameResolver;
-import io.corduroy.protocol.SubscriptionSpec;
+import io.corduroy.protocol.destination.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer.Mode;
 import jakarta.jms.Destination;
 import jakarta.jms.IllegalStateException;

@@ -2,8 +2,8 @@ package io.corduroy.client.session;
 
 import io.corduroy.client.CorduroyDestination;
 import io.corduroy.client.naming.DestinationNames;
-import io.corduroy.protocol.SubscriptionSpec;
-import io.corduroy.protocol.SubscriptionSpec.Kind;
+import io.corduroy.protocol.destination.SubscriptionSpec;
+import io.corduroy.protocol.destination.SubscriptionSpec.Kind;
 import jakarta.jms.Destination;
 import jakarta.jms.IllegalStateException;
 import jakarta.jms.InvalidDestinationException;

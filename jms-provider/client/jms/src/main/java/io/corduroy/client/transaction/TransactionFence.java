@@ -1,6 +1,6 @@
 package io.corduroy.client.transaction;
 
-import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.value.ErrorCode;
 import jakarta.jms.TransactionRolledBackException;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,6 @@
 package io.corduroy.client.url;
 
-import io.corduroy.protocol.BooleanText;
+import io.corduroy.protocol.value.BooleanText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

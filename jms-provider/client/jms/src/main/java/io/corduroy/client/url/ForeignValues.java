@@ -1,6 +1,6 @@
 package io.corduroy.client.url;
 
-import io.corduroy.protocol.BooleanText;
+import io.corduroy.protocol.value.BooleanText;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;

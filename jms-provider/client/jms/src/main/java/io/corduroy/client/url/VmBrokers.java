@@ -1,8 +1,8 @@
 package io.corduroy.client.url;
 
-import io.corduroy.protocol.BooleanText;
 import io.corduroy.protocol.embedded.EmbeddedNodes;
 import io.corduroy.protocol.frame.Frame;
+import io.corduroy.protocol.value.BooleanText;
 import io.corduroy.transport.Link;
 import io.corduroy.transport.LinkHandler;
 import io.corduroy.transport.loop.Log;

@@ -1,7 +1,7 @@
 package io.corduroy.client.xa;
 
 import io.corduroy.client.engine.xa.BranchCompletion;
-import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.value.LaneRange;
 import io.corduroy.transport.loop.Log;
 import jakarta.jms.JMSException;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.corduroy.client.xa;
 
-import io.corduroy.protocol.BranchId;
+import io.corduroy.protocol.value.BranchId;
 import javax.transaction.xa.Xid;
 import org.jspecify.annotations.Nullable;
 

@@ -5,7 +5,7 @@ import io.corduroy.client.engine.xa.BranchRequests;
 import io.corduroy.client.error.JmsExceptions;
 import io.corduroy.client.session.SessionTransactions.Exit;
 import io.corduroy.client.spi.BrokerResource;
-import io.corduroy.protocol.BranchId;
+import io.corduroy.protocol.value.BranchId;
 import io.corduroy.transport.loop.Log;
 import jakarta.jms.JMSException;
 import java.util.ArrayList;

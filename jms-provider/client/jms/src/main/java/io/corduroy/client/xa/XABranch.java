@@ -4,7 +4,7 @@ import io.corduroy.client.engine.xa.BranchCompletion;
 import io.corduroy.client.engine.xa.BranchCompletion.State;
 import io.corduroy.client.engine.xa.BranchRequests;
 import io.corduroy.client.engine.xa.XAOutcome;
-import io.corduroy.protocol.BranchId;
+import io.corduroy.protocol.value.BranchId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

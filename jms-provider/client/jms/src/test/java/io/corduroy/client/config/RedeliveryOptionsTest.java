@@ -3,8 +3,8 @@ package io.corduroy.client.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.corduroy.protocol.DestinationSettings;
-import io.corduroy.protocol.InvalidArgumentException;
+import io.corduroy.protocol.destination.DestinationSettings;
+import io.corduroy.protocol.value.InvalidArgumentException;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

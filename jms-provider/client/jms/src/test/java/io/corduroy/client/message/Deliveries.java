@@ -1,8 +1,8 @@
 package io.corduroy.client.message;
 
 import io.corduroy.client.CorduroyQueue;
-import io.corduroy.protocol.MessageIdentity;
-import io.corduroy.protocol.Origin;
+import io.corduroy.protocol.destination.Origin;
+import io.corduroy.protocol.value.MessageIdentity;
 import jakarta.jms.JMSException;
 
 /** Takes messages the way from a sender to a receiver, without anything between. */

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.client.engine.Delivery;
 import io.corduroy.client.engine.TestMessages;
-import io.corduroy.protocol.Origin;
+import io.corduroy.protocol.destination.Origin;
 import java.nio.ByteBuffer;
 import java.util.Objects;
 import java.util.Optional;

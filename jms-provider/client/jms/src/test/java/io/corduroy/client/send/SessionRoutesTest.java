@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.client.engine.Route;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.PartitionSet;
+import io.corduroy.protocol.destination.PartitionSet;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -4,7 +4,7 @@ import io.corduroy.client.engine.Delivery;
 import io.corduroy.gateway.GrowingBuffer;
 import io.corduroy.gateway.InboundMessage;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.Origin;
+import io.corduroy.protocol.destination.Origin;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.message.EncodedMessage;
 import io.corduroy.protocol.message.MessageEncoder;

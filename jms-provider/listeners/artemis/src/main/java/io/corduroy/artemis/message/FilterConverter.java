@@ -1,7 +1,7 @@
 package io.corduroy.artemis.message;
 
 import io.corduroy.client.engine.routing.ForeignSelector;
-import io.corduroy.protocol.SubscriptionSpec;
+import io.corduroy.protocol.destination.SubscriptionSpec;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;

@@ -1,6 +1,6 @@
 package io.corduroy.artemis.wire;
 
-import io.corduroy.protocol.BranchId;
+import io.corduroy.protocol.value.BranchId;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 

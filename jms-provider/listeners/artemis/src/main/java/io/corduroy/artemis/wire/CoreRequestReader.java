@@ -1,7 +1,7 @@
 package io.corduroy.artemis.wire;
 
 import io.corduroy.artemis.wire.CoreRequest.Xa.Step;
-import io.corduroy.protocol.BranchId;
+import io.corduroy.protocol.value.BranchId;
 import io.corduroy.transport.codec.MalformedFrameException;
 import java.nio.ByteBuffer;
 import java.util.Objects;

@@ -1,6 +1,6 @@
 package io.corduroy.artemis.wire;
 
-import io.corduroy.protocol.BranchId;
+import io.corduroy.protocol.value.BranchId;
 import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

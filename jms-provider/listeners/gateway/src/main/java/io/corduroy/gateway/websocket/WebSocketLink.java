@@ -10,7 +10,7 @@ import static io.corduroy.gateway.websocket.WebSocketInput.PONG;
 import static io.corduroy.gateway.websocket.WebSocketInput.TEXT;
 
 import io.corduroy.gateway.Utf8;
-import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.value.ErrorCode;
 import io.corduroy.transport.Link;
 import io.corduroy.transport.budget.DispatchRoom;
 import io.corduroy.transport.loop.Loop;

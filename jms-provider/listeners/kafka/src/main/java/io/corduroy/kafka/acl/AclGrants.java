@@ -1,6 +1,6 @@
 package io.corduroy.kafka.acl;
 
-import io.corduroy.protocol.AdminColumn;
+import io.corduroy.protocol.admin.AdminColumn;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;

@@ -1,6 +1,6 @@
 package io.corduroy.kafka.acl;
 
-import io.corduroy.protocol.AdminArgument;
+import io.corduroy.protocol.admin.AdminArgument;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Locale;

@@ -1,6 +1,6 @@
 package io.corduroy.kafka.api;
 
-import io.corduroy.protocol.MetadataImage;
+import io.corduroy.protocol.destination.MetadataImage;
 import io.corduroy.server.cluster.Topology;
 import io.corduroy.server.config.ListenAddress;
 import java.util.HexFormat;

@@ -1,6 +1,6 @@
 package io.corduroy.kafka.api;
 
-import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.value.ErrorCode;
 import io.corduroy.server.listener.RequestFailure;
 import java.util.Objects;
 import java.util.concurrent.CompletionException;

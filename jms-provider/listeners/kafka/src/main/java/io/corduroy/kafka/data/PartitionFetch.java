@@ -1,10 +1,10 @@
 package io.corduroy.kafka.data;
 
 import io.corduroy.kafka.api.Call;
-import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.KafkaBatchSink;
 import io.corduroy.protocol.frame.ServerFrame.Fetched;
+import io.corduroy.protocol.value.ErrorCode;
 import io.corduroy.server.listener.RequestFailure;
 import java.util.Objects;
 import java.util.Optional;

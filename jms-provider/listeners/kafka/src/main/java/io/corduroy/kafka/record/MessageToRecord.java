@@ -2,7 +2,7 @@ package io.corduroy.kafka.record;
 
 import io.corduroy.client.compression.Algorithm;
 import io.corduroy.client.compression.CompressedBody;
-import io.corduroy.protocol.DestinationText;
+import io.corduroy.protocol.destination.DestinationText;
 import io.corduroy.protocol.message.BodyType;
 import io.corduroy.protocol.message.EncodedMessage;
 import io.corduroy.protocol.message.ForeignHeader;

@@ -2,7 +2,7 @@ package io.corduroy.kafka.record;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.corduroy.protocol.DestinationText;
+import io.corduroy.protocol.destination.DestinationText;
 import io.corduroy.protocol.message.BodyType;
 import io.corduroy.protocol.message.MessageEncoder;
 import io.corduroy.protocol.message.MessageFields;

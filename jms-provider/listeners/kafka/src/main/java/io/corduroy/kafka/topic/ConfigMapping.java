@@ -1,15 +1,15 @@
 package io.corduroy.kafka.topic;
 
-import static io.corduroy.protocol.KafkaConfig.CLEANUP_POLICY;
-import static io.corduroy.protocol.KafkaConfig.DELETE_RETENTION_MS;
-import static io.corduroy.protocol.KafkaConfig.MIN_COMPACTION_LAG_MS;
-import static io.corduroy.protocol.KafkaConfig.RETENTION_BYTES;
-import static io.corduroy.protocol.KafkaConfig.RETENTION_MS;
+import static io.corduroy.protocol.destination.KafkaConfig.CLEANUP_POLICY;
+import static io.corduroy.protocol.destination.KafkaConfig.DELETE_RETENTION_MS;
+import static io.corduroy.protocol.destination.KafkaConfig.MIN_COMPACTION_LAG_MS;
+import static io.corduroy.protocol.destination.KafkaConfig.RETENTION_BYTES;
+import static io.corduroy.protocol.destination.KafkaConfig.RETENTION_MS;
 
-import io.corduroy.protocol.DestinationSetting;
-import io.corduroy.protocol.DestinationSettings;
-import io.corduroy.protocol.KafkaConfig;
-import io.corduroy.protocol.SettingText;
+import io.corduroy.protocol.destination.DestinationSetting;
+import io.corduroy.protocol.destination.DestinationSettings;
+import io.corduroy.protocol.destination.KafkaConfig;
+import io.corduroy.protocol.value.SettingText;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;

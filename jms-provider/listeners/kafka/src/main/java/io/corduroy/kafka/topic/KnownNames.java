@@ -1,7 +1,7 @@
 package io.corduroy.kafka.topic;
 
 import io.corduroy.kafka.api.Call;
-import io.corduroy.protocol.MetadataImage;
+import io.corduroy.protocol.destination.MetadataImage;
 import io.corduroy.server.heap.Heap;
 import io.corduroy.server.heap.HeapLimit;
 import java.util.Collection;

@@ -1,10 +1,10 @@
 package io.corduroy.kafka.topic;
 
 import io.corduroy.kafka.api.Call;
-import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminVerb;
-import io.corduroy.protocol.ErrorCode;
-import io.corduroy.protocol.MetadataImage;
+import io.corduroy.protocol.admin.AdminArgument;
+import io.corduroy.protocol.destination.MetadataImage;
+import io.corduroy.protocol.value.ErrorCode;
 import io.corduroy.server.listener.RequestFailure;
 import io.corduroy.transport.loop.Cancellable;
 import java.util.HashMap;

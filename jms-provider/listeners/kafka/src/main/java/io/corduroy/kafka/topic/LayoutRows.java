@@ -1,11 +1,11 @@
 package io.corduroy.kafka.topic;
 
-import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.DestinationSetting;
-import io.corduroy.protocol.MetadataImage;
-import io.corduroy.protocol.QueueLayout;
+import io.corduroy.protocol.admin.AdminColumn;
+import io.corduroy.protocol.destination.DestinationSetting;
+import io.corduroy.protocol.destination.MetadataImage;
+import io.corduroy.protocol.destination.QueueLayout;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

@@ -1,6 +1,6 @@
 package io.corduroy.kafka.topic;
 
-import io.corduroy.protocol.MetadataImage;
+import io.corduroy.protocol.destination.MetadataImage;
 
 /**
  * The leader epoch of a topic's partitions: its destination ID plus the epochs of all log partitions. Clients ignore metadata

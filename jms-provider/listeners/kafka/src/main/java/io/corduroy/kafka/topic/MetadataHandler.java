@@ -10,7 +10,7 @@ import io.corduroy.kafka.api.FailureLog;
 import io.corduroy.kafka.api.Futures;
 import io.corduroy.kafka.api.KafkaErrors;
 import io.corduroy.kafka.api.KeyedLists;
-import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.value.ErrorCode;
 import io.corduroy.server.cluster.Topology;
 import io.corduroy.server.config.KafkaSettings;
 import io.corduroy.server.config.NodeConfig;

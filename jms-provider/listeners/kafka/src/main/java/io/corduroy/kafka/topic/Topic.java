@@ -1,7 +1,7 @@
 package io.corduroy.kafka.topic;
 
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.QueueLayout;
+import io.corduroy.protocol.destination.QueueLayout;
 import org.apache.kafka.common.Uuid;
 
 /**

@@ -1,10 +1,10 @@
 package io.corduroy.kafka.topic;
 
-import io.corduroy.protocol.DestinationSetting;
-import io.corduroy.protocol.DestinationSettings;
-import io.corduroy.protocol.InvalidArgumentException;
-import io.corduroy.protocol.KafkaConfig;
-import io.corduroy.protocol.KafkaConfigs;
+import io.corduroy.protocol.destination.DestinationSetting;
+import io.corduroy.protocol.destination.DestinationSettings;
+import io.corduroy.protocol.destination.KafkaConfig;
+import io.corduroy.protocol.destination.KafkaConfigs;
+import io.corduroy.protocol.value.InvalidArgumentException;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;

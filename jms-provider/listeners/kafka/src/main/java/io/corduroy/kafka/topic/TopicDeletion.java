@@ -2,8 +2,8 @@ package io.corduroy.kafka.topic;
 
 import io.corduroy.kafka.api.Call;
 import io.corduroy.kafka.api.KeyedLists;
-import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminVerb;
+import io.corduroy.protocol.admin.AdminArgument;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

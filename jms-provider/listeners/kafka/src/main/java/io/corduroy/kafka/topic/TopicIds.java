@@ -2,8 +2,8 @@ package io.corduroy.kafka.topic;
 
 import io.corduroy.kafka.api.Call;
 import io.corduroy.kafka.api.KafkaErrors;
-import io.corduroy.protocol.ErrorCode;
-import io.corduroy.protocol.MetadataImage;
+import io.corduroy.protocol.destination.MetadataImage;
+import io.corduroy.protocol.value.ErrorCode;
 import io.corduroy.server.listener.RequestFailure;
 import java.util.Collection;
 import java.util.HashMap;

@@ -2,7 +2,6 @@ package io.corduroy.kafka.transaction;
 
 import io.corduroy.kafka.api.Acceptance;
 import io.corduroy.kafka.api.Call;
-import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.group.GroupRequest;
@@ -11,6 +10,7 @@ import io.corduroy.protocol.transaction.TransactionCodec;
 import io.corduroy.protocol.transaction.TransactionError;
 import io.corduroy.protocol.transaction.TransactionRequest;
 import io.corduroy.protocol.transaction.TransactionResponse;
+import io.corduroy.protocol.value.ErrorCode;
 import io.corduroy.server.listener.RequestFailure;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.protocol.Errors;

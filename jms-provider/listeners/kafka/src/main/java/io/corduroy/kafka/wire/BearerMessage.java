@@ -2,7 +2,7 @@ package io.corduroy.kafka.wire;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.corduroy.protocol.AccessTokens;
+import io.corduroy.protocol.value.AccessTokens;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -1,7 +1,7 @@
 package io.corduroy.kafka.wire;
 
 import io.corduroy.kafka.api.KeyedLists;
-import io.corduroy.protocol.QueueLayout;
+import io.corduroy.protocol.destination.QueueLayout;
 import java.nio.ByteBuffer;
 import java.util.EnumSet;
 import java.util.Set;

@@ -2,8 +2,8 @@ package io.corduroy.kafka.wire;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.corduroy.protocol.AccessTokens;
-import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.value.AccessTokens;
+import io.corduroy.protocol.value.ErrorCode;
 import io.corduroy.server.listener.NativeSession;
 import io.corduroy.server.listener.RequestFailure;
 import io.corduroy.server.login.Authenticator;

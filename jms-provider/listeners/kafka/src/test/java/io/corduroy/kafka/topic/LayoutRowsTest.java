@@ -2,8 +2,8 @@ package io.corduroy.kafka.topic;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.corduroy.protocol.MetadataImage;
-import io.corduroy.protocol.QueueLayout;
+import io.corduroy.protocol.destination.MetadataImage;
+import io.corduroy.protocol.destination.QueueLayout;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;

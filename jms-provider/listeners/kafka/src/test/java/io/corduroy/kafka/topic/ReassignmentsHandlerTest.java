@@ -2,7 +2,7 @@ package io.corduroy.kafka.topic;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.corduroy.protocol.QueueLayout;
+import io.corduroy.protocol.destination.QueueLayout;
 import io.corduroy.server.cluster.Topology;
 import java.util.List;
 import java.util.Map;

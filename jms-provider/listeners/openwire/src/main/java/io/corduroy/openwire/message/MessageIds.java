@@ -4,8 +4,8 @@ import io.corduroy.gateway.InboundMessage;
 import io.corduroy.openwire.wire.Id.ConnectionId;
 import io.corduroy.openwire.wire.Id.MessageId;
 import io.corduroy.openwire.wire.Id.ProducerId;
-import io.corduroy.protocol.MessageIdentity;
 import io.corduroy.protocol.message.ForeignHeader;
+import io.corduroy.protocol.value.MessageIdentity;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.client.AdminConnection;
 import io.corduroy.harness.Servers;
-import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminVerb;
+import io.corduroy.protocol.admin.AdminColumn;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
 import java.util.List;

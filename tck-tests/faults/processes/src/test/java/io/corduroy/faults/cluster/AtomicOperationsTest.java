@@ -10,7 +10,7 @@ import io.corduroy.harness.Delay;
 import io.corduroy.harness.Servers;
 import io.corduroy.harness.Sizes;
 import io.corduroy.protocol.AdminVerb;
-import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.value.ErrorCode;
 import io.corduroy.transport.LocalPorts;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;

@@ -1,6 +1,6 @@
 package io.corduroy.faults.cluster;
 
-import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.value.ErrorCode;
 import jakarta.jms.JMSException;
 import java.time.Duration;
 import java.util.Map;

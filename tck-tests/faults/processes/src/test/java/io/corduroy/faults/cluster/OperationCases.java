@@ -2,8 +2,8 @@ package io.corduroy.faults.cluster;
 
 import io.corduroy.client.AdminConnection;
 import io.corduroy.protocol.AdminVerb;
-import io.corduroy.protocol.Origin;
-import io.corduroy.protocol.VerbSpec;
+import io.corduroy.protocol.admin.VerbSpec;
+import io.corduroy.protocol.destination.Origin;
 import jakarta.jms.Connection;
 import jakarta.jms.Destination;
 import jakarta.jms.JMSException;

@@ -1,8 +1,8 @@
 package io.corduroy.faults.settings;
 
-import io.corduroy.protocol.DestinationSetting;
-import io.corduroy.protocol.DestinationType;
-import io.corduroy.protocol.SettingTable;
+import io.corduroy.protocol.destination.DestinationSetting;
+import io.corduroy.protocol.destination.DestinationType;
+import io.corduroy.protocol.destination.SettingTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.corduroy.harness.Await;
 import io.corduroy.protocol.AdminVerb;
-import io.corduroy.protocol.DestinationSetting;
-import io.corduroy.protocol.DestinationType;
+import io.corduroy.protocol.destination.DestinationSetting;
+import io.corduroy.protocol.destination.DestinationType;
 import jakarta.jms.JMSException;
 import jakarta.jms.MessageConsumer;
 import jakarta.jms.Session;

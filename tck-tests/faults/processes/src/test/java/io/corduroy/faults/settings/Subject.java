@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.corduroy.client.AdminConnection;
 import io.corduroy.harness.Await;
 import io.corduroy.protocol.AdminVerb;
-import io.corduroy.protocol.DestinationType;
+import io.corduroy.protocol.destination.DestinationType;
 import io.corduroy.protocol.routing.TopicPattern;
 import jakarta.jms.BytesMessage;
 import jakarta.jms.Connection;

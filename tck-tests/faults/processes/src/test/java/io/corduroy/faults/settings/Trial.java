@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.corduroy.harness.Await;
 import io.corduroy.protocol.AdminVerb;
-import io.corduroy.protocol.DestinationSetting;
-import io.corduroy.protocol.DestinationSettings;
-import io.corduroy.protocol.DestinationType;
-import io.corduroy.protocol.InvalidArgumentException;
-import io.corduroy.protocol.SettingTable;
+import io.corduroy.protocol.destination.DestinationSetting;
+import io.corduroy.protocol.destination.DestinationSettings;
+import io.corduroy.protocol.destination.DestinationType;
+import io.corduroy.protocol.destination.SettingTable;
+import io.corduroy.protocol.value.InvalidArgumentException;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
 import java.util.HashMap;

@@ -7,10 +7,10 @@ import static io.corduroy.scale.isolation.FramePeer.consumer;
 import static io.corduroy.scale.isolation.Target.size;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.Frame;
 import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.value.LaneRange;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;

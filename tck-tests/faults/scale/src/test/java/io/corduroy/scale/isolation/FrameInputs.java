@@ -5,8 +5,8 @@ import static io.corduroy.scale.isolation.FramePeer.LANE;
 import static io.corduroy.scale.isolation.Target.size;
 
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.Origin;
-import io.corduroy.protocol.SubscriptionSpec;
+import io.corduroy.protocol.destination.Origin;
+import io.corduroy.protocol.destination.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer;
 import io.corduroy.protocol.frame.Heartbeat;

@@ -1,12 +1,9 @@
 package io.corduroy.scale.isolation;
 
-import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.LaneRange;
-import io.corduroy.protocol.Origin;
-import io.corduroy.protocol.ProtocolVersion;
-import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.codec.ProtocolCodec;
+import io.corduroy.protocol.destination.Origin;
+import io.corduroy.protocol.destination.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer;
 import io.corduroy.protocol.frame.Frame;
@@ -14,6 +11,9 @@ import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.message.BodyType;
 import io.corduroy.protocol.message.MessageEncoder;
 import io.corduroy.protocol.message.MessageFields;
+import io.corduroy.protocol.value.ClientInstanceId;
+import io.corduroy.protocol.value.LaneRange;
+import io.corduroy.protocol.value.ProtocolVersion;
 import io.corduroy.transport.codec.FrameOutput;
 import io.corduroy.transport.codec.MalformedFrameException;
 import java.io.IOException;

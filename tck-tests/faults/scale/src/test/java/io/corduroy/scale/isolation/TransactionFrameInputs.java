@@ -6,12 +6,12 @@ import static io.corduroy.scale.isolation.FramePeer.ID;
 import static io.corduroy.scale.isolation.FramePeer.LANE;
 import static io.corduroy.scale.isolation.Target.size;
 
-import io.corduroy.protocol.BranchId;
-import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.message.MessageEncoder;
 import io.corduroy.protocol.message.MessageFields;
+import io.corduroy.protocol.value.BranchId;
+import io.corduroy.protocol.value.LaneRange;
 import java.nio.ByteBuffer;
 import java.util.Collections;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.corduroy.simulation.access;
 
 import io.corduroy.client.engine.Failure;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.value.ErrorCode;
 import io.corduroy.simulation.script.AdminDesk;
 import io.corduroy.simulation.script.Destinations;
 import io.corduroy.simulation.script.MessageModel;

@@ -1,9 +1,9 @@
 package io.corduroy.simulation.access;
 
 import io.corduroy.client.engine.Completion;
-import io.corduroy.protocol.AdminArgument;
-import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
+import io.corduroy.protocol.admin.AdminArgument;
+import io.corduroy.protocol.admin.AdminRequest;
 import io.corduroy.simulation.script.AdminDesk;
 import io.corduroy.simulation.world.World;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package io.corduroy.simulation.application;
 
 import io.corduroy.client.engine.Completion;
-import io.corduroy.protocol.ErrorCode;
-import io.corduroy.protocol.SubscriptionSpec;
+import io.corduroy.protocol.destination.SubscriptionSpec;
+import io.corduroy.protocol.value.ErrorCode;
 import java.util.List;
 
 /** Creates one durable subscription of an {@link Audience}, consumes while that is online, and may delete it. */

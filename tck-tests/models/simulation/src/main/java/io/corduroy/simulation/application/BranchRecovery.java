@@ -2,9 +2,9 @@ package io.corduroy.simulation.application;
 
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
-import io.corduroy.protocol.BranchId;
-import io.corduroy.protocol.BranchState;
 import io.corduroy.protocol.frame.ServerFrame.BranchEntry;
+import io.corduroy.protocol.value.BranchId;
+import io.corduroy.protocol.value.BranchState;
 import io.corduroy.simulation.history.BranchHistory;
 import io.corduroy.simulation.history.BranchRecord;
 import io.corduroy.simulation.history.Ledger;

@@ -1,6 +1,6 @@
 package io.corduroy.simulation.application;
 
-import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.value.LaneRange;
 import io.corduroy.simulation.application.SimulatedBranch.Work;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.corduroy.simulation.application;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.ConsumerSpec;
 import io.corduroy.client.engine.Delivery;
-import io.corduroy.protocol.SubscriptionSpec;
+import io.corduroy.protocol.destination.SubscriptionSpec;
 import io.corduroy.simulation.history.BrowseCheck;
 import io.corduroy.simulation.history.Ledger;
 import io.corduroy.simulation.history.SubscriptionRecord;

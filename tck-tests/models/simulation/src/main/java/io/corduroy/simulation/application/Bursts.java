@@ -1,7 +1,7 @@
 package io.corduroy.simulation.application;
 
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.SubscriptionSpec.Kind;
+import io.corduroy.protocol.destination.SubscriptionSpec.Kind;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer;
 import io.corduroy.simulation.application.Scenario.Role;
 import io.corduroy.simulation.application.Scenario.SessionRole;

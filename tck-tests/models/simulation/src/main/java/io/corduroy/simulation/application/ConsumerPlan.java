@@ -1,10 +1,10 @@
 package io.corduroy.simulation.application;
 
 import io.corduroy.client.engine.ClientEngine;
-import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.SubscriptionSpec;
+import io.corduroy.protocol.destination.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer;
+import io.corduroy.protocol.value.ClientInstanceId;
 
 /**
  * The settings of a consumer that a session repeatedly opens.

@@ -1,6 +1,6 @@
 package io.corduroy.simulation.application;
 
-import io.corduroy.protocol.BranchId;
+import io.corduroy.protocol.value.BranchId;
 import io.corduroy.simulation.history.BranchRecord;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.corduroy.simulation.application;
 
 import io.corduroy.client.engine.Delivery;
-import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.value.LaneRange;
 import io.corduroy.simulation.history.SubscriptionRecord;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.corduroy.simulation.application;
 
-import io.corduroy.protocol.ClientInstanceId;
+import io.corduroy.protocol.value.ClientInstanceId;
 import java.util.List;
 
 /** Broker state that the ledger needs and an application cannot see. */

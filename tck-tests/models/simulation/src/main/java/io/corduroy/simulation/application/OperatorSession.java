@@ -2,8 +2,8 @@ package io.corduroy.simulation.application;
 
 import io.corduroy.client.engine.Completion;
 import io.corduroy.protocol.AdminVerb;
-import io.corduroy.protocol.BranchState;
 import io.corduroy.protocol.frame.ServerFrame.BranchEntry;
+import io.corduroy.protocol.value.BranchState;
 import io.corduroy.simulation.history.BranchHistory;
 import io.corduroy.simulation.history.BranchRecord;
 import java.util.List;

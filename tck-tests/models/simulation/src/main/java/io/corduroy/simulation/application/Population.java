@@ -1,10 +1,10 @@
 package io.corduroy.simulation.application;
 
 import io.corduroy.client.engine.EngineConfig;
-import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer;
 import io.corduroy.protocol.routing.TopicPattern;
+import io.corduroy.protocol.value.ClientInstanceId;
 import io.corduroy.simulation.history.Ledger;
 import io.corduroy.simulation.network.SimulatedNetwork;
 import io.corduroy.simulation.replay.Replayer;

@@ -1,8 +1,8 @@
 package io.corduroy.simulation.application;
 
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.MetadataImage;
-import io.corduroy.protocol.SubscriptionSpec.Kind;
+import io.corduroy.protocol.destination.MetadataImage;
+import io.corduroy.protocol.destination.SubscriptionSpec.Kind;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer;
 import io.corduroy.protocol.routing.TopicPattern;
 import io.corduroy.simulation.history.SubscriptionRecord;

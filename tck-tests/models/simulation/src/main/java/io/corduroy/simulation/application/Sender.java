@@ -8,7 +8,7 @@ import io.corduroy.client.engine.SendCompletion;
 import io.corduroy.client.engine.SendRequest;
 import io.corduroy.client.send.SessionRoutes;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.Origin;
+import io.corduroy.protocol.destination.Origin;
 import io.corduroy.simulation.history.BranchRecord;
 import io.corduroy.simulation.history.Outcome;
 import io.corduroy.simulation.history.SentMessage;

@@ -2,11 +2,11 @@ package io.corduroy.simulation.cluster;
 
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
-import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.SubscriptionSpec;
-import io.corduroy.protocol.VerbSpec;
+import io.corduroy.protocol.admin.AdminColumn;
+import io.corduroy.protocol.admin.VerbSpec;
+import io.corduroy.protocol.destination.SubscriptionSpec;
 import io.corduroy.simulation.history.Outcome;
 import io.corduroy.simulation.script.Publisher;
 import io.corduroy.simulation.script.ScriptedConnection;

@@ -2,9 +2,9 @@ package io.corduroy.simulation.cluster;
 
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
-import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
-import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.admin.AdminRequest;
+import io.corduroy.protocol.value.ErrorCode;
 import io.corduroy.simulation.history.Outcome;
 import io.corduroy.simulation.script.OpenCalls;
 import io.corduroy.simulation.script.Publisher;

@@ -1,9 +1,9 @@
 package io.corduroy.simulation.cluster;
 
 import io.corduroy.client.engine.Completion;
-import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.admin.AdminRequest;
 import io.corduroy.simulation.world.Chance;
 import io.corduroy.simulation.world.World;
 import java.util.List;

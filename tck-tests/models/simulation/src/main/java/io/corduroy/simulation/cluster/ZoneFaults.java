@@ -2,9 +2,9 @@ package io.corduroy.simulation.cluster;
 
 import io.corduroy.client.engine.Completion;
 import io.corduroy.metadata.ClusterImage;
-import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
-import io.corduroy.protocol.ZoneName;
+import io.corduroy.protocol.admin.AdminRequest;
+import io.corduroy.protocol.value.ZoneName;
 import io.corduroy.server.cluster.ClusterHealth;
 import io.corduroy.server.cluster.ClusterHealth.PartitionHealth;
 import io.corduroy.simulation.world.Chance;

@@ -1,9 +1,9 @@
 package io.corduroy.simulation.groups;
 
 import io.corduroy.client.engine.Failure;
-import io.corduroy.protocol.AdminColumn;
-import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
+import io.corduroy.protocol.admin.AdminColumn;
+import io.corduroy.protocol.admin.AdminRequest;
 import io.corduroy.protocol.group.GroupOffset;
 import io.corduroy.protocol.group.GroupRequest;
 import io.corduroy.protocol.group.GroupResponse;

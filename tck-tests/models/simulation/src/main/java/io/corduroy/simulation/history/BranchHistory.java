@@ -1,7 +1,7 @@
 package io.corduroy.simulation.history;
 
-import io.corduroy.protocol.BranchId;
-import io.corduroy.protocol.BranchState;
+import io.corduroy.protocol.value.BranchId;
+import io.corduroy.protocol.value.BranchState;
 import java.util.LinkedHashMap;
 import java.util.Map;
 

@@ -1,6 +1,6 @@
 package io.corduroy.simulation.history;
 
-import io.corduroy.protocol.BranchId;
+import io.corduroy.protocol.value.BranchId;
 
 /** A branch of a global transaction, as its transaction manager and operators know it. */
 public final class BranchRecord {

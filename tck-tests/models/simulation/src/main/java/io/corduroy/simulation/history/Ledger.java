@@ -1,8 +1,8 @@
 package io.corduroy.simulation.history;
 
-import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.DestinationSettings;
+import io.corduroy.protocol.destination.DestinationSettings;
+import io.corduroy.protocol.value.ClientInstanceId;
 import io.corduroy.simulation.world.World;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -2,7 +2,7 @@ package io.corduroy.simulation.history;
 
 import io.corduroy.client.engine.Delivery;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.DestinationSettings;
+import io.corduroy.protocol.destination.DestinationSettings;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,6 +1,6 @@
 package io.corduroy.simulation.history;
 
-import io.corduroy.protocol.ClientInstanceId;
+import io.corduroy.protocol.value.ClientInstanceId;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.corduroy.simulation.history;
 
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.DestinationSettings;
+import io.corduroy.protocol.destination.DestinationSettings;
 import io.corduroy.simulation.world.World;
 import java.util.ArrayList;
 import java.util.HashSet;

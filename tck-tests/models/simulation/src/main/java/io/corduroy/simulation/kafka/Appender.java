@@ -1,8 +1,8 @@
 package io.corduroy.simulation.kafka;
 
-import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.value.ErrorCode;
 import io.corduroy.simulation.groups.GroupWorkload;
 import io.corduroy.simulation.records.FencingModel;
 import io.corduroy.simulation.records.Write;

@@ -1,6 +1,6 @@
 package io.corduroy.simulation.kafka;
 
-import io.corduroy.protocol.MetadataImage;
+import io.corduroy.protocol.destination.MetadataImage;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.simulation.world.Chance;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.corduroy.simulation.kafka;
 
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.MetadataImage;
+import io.corduroy.protocol.destination.MetadataImage;
 import io.corduroy.simulation.records.Judge;
 import io.corduroy.simulation.records.RecordModel;
 import io.corduroy.simulation.script.Stage;

@@ -1,7 +1,7 @@
 package io.corduroy.simulation.kafka;
 
 import io.corduroy.protocol.AdminVerb;
-import io.corduroy.protocol.KafkaTransactionName;
+import io.corduroy.protocol.admin.KafkaTransactionName;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.transaction.TransactionRequest;

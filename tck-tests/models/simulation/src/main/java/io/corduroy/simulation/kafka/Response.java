@@ -1,7 +1,7 @@
 package io.corduroy.simulation.kafka;
 
-import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.value.ErrorCode;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.Set;

@@ -1,12 +1,12 @@
 package io.corduroy.simulation.kafka;
 
-import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.ErrorCode;
-import io.corduroy.protocol.QueueLayout;
+import io.corduroy.protocol.admin.AdminRequest;
+import io.corduroy.protocol.destination.QueueLayout;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.value.ErrorCode;
 import io.corduroy.server.operation.AdminOperation;
 import io.corduroy.simulation.records.Cleanup;
 import io.corduroy.simulation.records.PartitionModel;

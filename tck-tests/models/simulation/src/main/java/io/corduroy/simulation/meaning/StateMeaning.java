@@ -13,7 +13,7 @@ import io.corduroy.broker.state.destination.Subscription;
 import io.corduroy.broker.state.message.LargeMessage;
 import io.corduroy.broker.state.transaction.Transaction;
 import io.corduroy.broker.state.transaction.TransactionName;
-import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.value.LaneRange;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.corduroy.simulation.mirror;
 
-import io.corduroy.protocol.BranchId;
 import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.value.BranchId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -1,8 +1,8 @@
 package io.corduroy.simulation.mirror;
 
 import io.corduroy.client.engine.Delivery;
-import io.corduroy.protocol.BranchId;
 import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.value.BranchId;
 import io.corduroy.simulation.history.TestMessage;
 import io.corduroy.simulation.world.World;
 import java.util.ArrayList;

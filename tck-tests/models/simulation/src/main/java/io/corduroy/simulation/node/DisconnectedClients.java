@@ -1,6 +1,6 @@
 package io.corduroy.simulation.node;
 
-import io.corduroy.protocol.ClientInstanceId;
+import io.corduroy.protocol.value.ClientInstanceId;
 import io.corduroy.simulation.world.World;
 import java.util.TreeMap;
 import java.util.TreeSet;

@@ -1,14 +1,14 @@
 package io.corduroy.simulation.node;
 
 import io.corduroy.broker.state.transaction.TransactionName;
-import io.corduroy.protocol.ClientInstanceId;
-import io.corduroy.protocol.LaneRange;
-import io.corduroy.protocol.Origin;
-import io.corduroy.protocol.SubscriptionSpec.Kind;
-import io.corduroy.protocol.TransactionNumber;
+import io.corduroy.protocol.destination.Origin;
+import io.corduroy.protocol.destination.SubscriptionSpec.Kind;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer;
 import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.value.ClientInstanceId;
+import io.corduroy.protocol.value.LaneRange;
+import io.corduroy.protocol.value.TransactionNumber;
 import io.corduroy.simulation.application.NodeView;
 import io.corduroy.simulation.history.Ledger;
 import io.corduroy.simulation.history.TestMessage;

@@ -1,12 +1,12 @@
 package io.corduroy.simulation.node;
 
-import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.KafkaBatchSink;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.frame.StoredMessages;
 import io.corduroy.protocol.message.MessageBatch;
 import io.corduroy.protocol.stream.StreamCursor;
+import io.corduroy.protocol.value.ClientInstanceId;
 import io.corduroy.simulation.history.Totals;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;

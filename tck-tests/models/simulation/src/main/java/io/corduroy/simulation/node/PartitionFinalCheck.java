@@ -6,7 +6,7 @@ import io.corduroy.broker.state.client.ClientState;
 import io.corduroy.broker.state.client.ProducerSequences;
 import io.corduroy.log.Admission;
 import io.corduroy.log.PartitionLog;
-import io.corduroy.protocol.ClientInstanceId;
+import io.corduroy.protocol.value.ClientInstanceId;
 import io.corduroy.simulation.history.RetentionCheck;
 import io.corduroy.simulation.history.Totals;
 import io.corduroy.simulation.world.World;

@@ -7,7 +7,7 @@ import io.corduroy.broker.record.MessageRecord;
 import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.log.PartitionLog;
 import io.corduroy.log.RecordBatch;
-import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.value.LaneRange;
 import io.corduroy.simulation.history.RetentionCheck;
 import io.corduroy.simulation.history.TestMessage;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package io.corduroy.simulation.process;
 
-import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.frame.Frame;
 import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.value.ErrorCode;
 import io.corduroy.server.link.ClientAcceptor;
 import io.corduroy.simulation.network.LinkEnd;
 import io.corduroy.simulation.network.SimulatedLink;

@@ -1,7 +1,7 @@
 package io.corduroy.simulation.process;
 
 import io.corduroy.client.engine.Completion;
-import io.corduroy.protocol.AdminRequest;
+import io.corduroy.protocol.admin.AdminRequest;
 import io.corduroy.server.admin.InternalClients;
 import io.corduroy.server.link.ClientAcceptor;
 import io.corduroy.server.partition.DiskTasks;

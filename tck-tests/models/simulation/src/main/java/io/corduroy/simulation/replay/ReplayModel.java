@@ -1,7 +1,7 @@
 package io.corduroy.simulation.replay;
 
 import io.corduroy.client.engine.Delivery;
-import io.corduroy.protocol.MessageIdentity;
+import io.corduroy.protocol.value.MessageIdentity;
 import io.corduroy.simulation.history.Outcome;
 import io.corduroy.simulation.history.TestMessage;
 import io.corduroy.simulation.world.World;

@@ -4,7 +4,7 @@ import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
 import io.corduroy.client.engine.Route;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.value.ErrorCode;
 import io.corduroy.simulation.script.MessageModel;
 import io.corduroy.simulation.script.Publisher;
 import io.corduroy.simulation.script.ScriptedConnection;

@@ -2,8 +2,8 @@ package io.corduroy.simulation.routing;
 
 import io.corduroy.client.engine.Failure;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.routing.TopicPattern;
+import io.corduroy.protocol.value.ProtocolVersion;
 import io.corduroy.simulation.script.Destinations;
 import io.corduroy.simulation.script.MessageModel;
 import io.corduroy.simulation.script.Receiver;

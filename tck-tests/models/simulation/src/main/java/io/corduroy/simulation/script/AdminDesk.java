@@ -1,7 +1,7 @@
 package io.corduroy.simulation.script;
 
 import io.corduroy.client.engine.Completion;
-import io.corduroy.protocol.AdminRequest;
+import io.corduroy.protocol.admin.AdminRequest;
 import java.util.List;
 import java.util.Map;
 

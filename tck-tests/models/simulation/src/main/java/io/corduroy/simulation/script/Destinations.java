@@ -1,9 +1,9 @@
 package io.corduroy.simulation.script;
 
-import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.admin.AdminRequest;
+import io.corduroy.protocol.value.ErrorCode;
 import io.corduroy.server.operation.AdminOperation;
 import java.util.List;
 import java.util.Map;

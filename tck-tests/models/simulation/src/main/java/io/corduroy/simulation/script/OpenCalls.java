@@ -2,7 +2,7 @@ package io.corduroy.simulation.script;
 
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
-import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.value.ErrorCode;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;

@@ -5,7 +5,7 @@ import io.corduroy.client.engine.ConsumerSpec;
 import io.corduroy.client.engine.Delivery;
 import io.corduroy.client.engine.Failure;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.SubscriptionSpec;
+import io.corduroy.protocol.destination.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.simulation.history.TestMessage;
 import io.corduroy.simulation.world.Chance;

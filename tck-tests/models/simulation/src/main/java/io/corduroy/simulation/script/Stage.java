@@ -1,9 +1,9 @@
 package io.corduroy.simulation.script;
 
 import io.corduroy.client.engine.EngineConfig;
-import io.corduroy.protocol.ClientInstanceId;
-import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.value.ClientInstanceId;
+import io.corduroy.protocol.value.ProtocolVersion;
 import io.corduroy.simulation.history.Totals;
 import io.corduroy.simulation.network.SimulatedNetwork;
 import io.corduroy.simulation.world.World;

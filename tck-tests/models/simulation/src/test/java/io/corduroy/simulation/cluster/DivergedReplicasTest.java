@@ -8,7 +8,7 @@ import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.destination.Subscription;
 import io.corduroy.log.LogConfig;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.value.LaneRange;
 import io.corduroy.server.cluster.DirectoryMark;
 import io.corduroy.simulation.cluster.WatchedReplica.Opening;
 import io.corduroy.simulation.history.Ledger;

@@ -2,8 +2,8 @@ package io.corduroy.simulation.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.value.ClientInstanceId;
 import io.corduroy.simulation.world.World;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

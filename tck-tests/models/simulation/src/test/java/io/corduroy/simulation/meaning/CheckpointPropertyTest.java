@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.broker.tuning.Tuning;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.value.LaneRange;
 import io.corduroy.simulation.world.Chance;
 import io.corduroy.simulation.world.Sizes;
 import io.corduroy.simulation.world.Thresholds;

@@ -14,7 +14,7 @@ import io.corduroy.broker.schedule.ScheduleCursor;
 import io.corduroy.broker.state.RecordHolders;
 import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.broker.state.destination.Subscription;
-import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.value.LaneRange;
 import io.corduroy.simulation.world.Chance;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -5,9 +5,9 @@ import static io.corduroy.client.engine.routing.NameProblems.checking;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.ErrorCode;
-import io.corduroy.protocol.SubscriptionSpec;
+import io.corduroy.protocol.destination.SubscriptionSpec;
 import io.corduroy.protocol.routing.TopicPattern;
+import io.corduroy.protocol.value.ErrorCode;
 import java.util.List;
 import java.util.Optional;
 

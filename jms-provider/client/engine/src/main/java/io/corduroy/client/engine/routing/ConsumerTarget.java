@@ -3,7 +3,7 @@ package io.corduroy.client.engine.routing;
 import io.corduroy.client.engine.ConsumerSpec;
 import io.corduroy.client.engine.Failure;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.SubscriptionSpec;
+import io.corduroy.protocol.destination.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer.Mode;
 import io.corduroy.protocol.routing.TopicPattern;
 import java.util.LinkedHashMap;

@@ -1,8 +1,8 @@
 package io.corduroy.client.engine.routing;
 
 import io.corduroy.client.engine.Completion;
-import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.admin.AdminColumn;
 import io.corduroy.protocol.routing.TopicPattern;
 import io.corduroy.protocol.routing.VirtualQueue;
 import java.util.Map;

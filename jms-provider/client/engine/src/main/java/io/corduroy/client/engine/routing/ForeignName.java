@@ -1,9 +1,9 @@
 package io.corduroy.client.engine.routing;
 
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.InvalidArgumentException;
 import io.corduroy.protocol.routing.TopicPattern;
 import io.corduroy.protocol.routing.VirtualQueue;
+import io.corduroy.protocol.value.InvalidArgumentException;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package io.corduroy.client.engine.routing;
 
-import io.corduroy.protocol.AdminArgument;
-import io.corduroy.protocol.AdminRequest;
-import io.corduroy.protocol.InvalidArgumentException;
-import io.corduroy.protocol.Origin;
+import io.corduroy.protocol.admin.AdminArgument;
+import io.corduroy.protocol.admin.AdminRequest;
+import io.corduroy.protocol.destination.Origin;
+import io.corduroy.protocol.value.InvalidArgumentException;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -2,7 +2,7 @@ package io.corduroy.client.engine.routing;
 
 import io.corduroy.client.engine.Failure;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.SubscriptionSpec;
+import io.corduroy.protocol.destination.SubscriptionSpec;
 import java.util.Map;
 
 /**

@@ -7,7 +7,7 @@ import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationName.Kind;
-import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.value.ErrorCode;
 import java.util.List;
 
 /** Decides where a send goes if its name has stream options or the syntax of Classic or Artemis, or may be a temporary one. */

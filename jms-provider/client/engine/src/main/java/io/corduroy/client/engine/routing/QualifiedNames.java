@@ -5,7 +5,7 @@ import static io.corduroy.client.engine.routing.NameProblems.checking;
 import io.corduroy.client.engine.AsyncLoop;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.SubscriptionSpec;
+import io.corduroy.protocol.destination.SubscriptionSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -3,7 +3,7 @@ package io.corduroy.client.engine.routing;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.EngineCalls;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.value.ErrorCode;
 import java.util.function.Consumer;
 
 /** Repeats an operation once if its destination was deleted, and possibly re-created, since it was resolved. */

@@ -5,7 +5,7 @@ import static io.corduroy.client.engine.routing.NameProblems.checking;
 import io.corduroy.client.engine.AsyncLoop;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.DestinationSetting;
+import io.corduroy.protocol.destination.DestinationSetting;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;

@@ -1,7 +1,7 @@
 package io.corduroy.client.engine.routing;
 
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.SubscriptionSpec;
+import io.corduroy.protocol.destination.SubscriptionSpec;
 import io.corduroy.protocol.stream.StreamStart;
 import java.util.List;
 import java.util.Map;

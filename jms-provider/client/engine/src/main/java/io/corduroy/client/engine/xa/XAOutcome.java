@@ -1,8 +1,8 @@
 package io.corduroy.client.engine.xa;
 
 import io.corduroy.client.engine.Failure;
-import io.corduroy.protocol.BranchId;
-import io.corduroy.protocol.BranchState;
+import io.corduroy.protocol.value.BranchId;
+import io.corduroy.protocol.value.BranchState;
 import org.jspecify.annotations.Nullable;
 
 /**
