@@ -1,11 +1,9 @@
-package io.corduroy.protocol;
+package io.corduroy.protocol.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.corduroy.protocol.admin.AdminArgument;
-import io.corduroy.protocol.admin.AdminRequest;
-import io.corduroy.protocol.admin.VerbSpec;
+import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.destination.DestinationSetting;
 import io.corduroy.protocol.value.InvalidArgumentException;
 import java.util.ArrayList;
