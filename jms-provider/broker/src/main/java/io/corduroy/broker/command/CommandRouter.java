@@ -127,7 +127,7 @@ public final class CommandRouter {
     private void execute(AttachedClient client, ClientFrame.Command command) {
         client.work.finish(); // work remains only if this command waited for an attachment or an operation
         if (command instanceof ClientFrame.OpenConsumer open && !open.held().isEmpty()) {
-            client.refusedClaims++; // until Deliveries accepts them
+            client.refusedClaims++; // until SettlementHandler accepts them
         }
         Optional<String> denial = rules.denial(client, command);
         if (denial.isPresent()) {

@@ -26,7 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The rights that each client command requires. A command without a rule is denied. */
+/** The rights that each client command requires. A command without a rule requires the admin right. */
 public final class FrameRules {
     private static final Map<Class<?>, Rule<ClientFrame.Command>> RULES = new HashMap<>();
 
@@ -46,17 +46,17 @@ public final class FrameRules {
         rule(ClientFrame.DecideBranch.class, (rules, client, frame) -> rules.branch(client, frame.branch()));
         rule(ClientFrame.ForgetBranch.class, (rules, client, frame) -> rules.branch(client, frame.branch()));
 
-        // Checked by Sends after deduplication: a repeated send that is already stored must be confirmed.
+        // Checked by SendChecks after deduplication: a repeated send that is already stored must be confirmed.
         allow(ClientFrame.Send.class);
         allow(ClientFrame.SendRun.class);
         allow(ClientFrame.Append.class);
-        // Overflows tells a user who may not send that there is room.
+        // This reveals nothing: RoomCheckHandler reports room to every user who may not send.
         allow(ClientFrame.CheckRoom.class);
         // Checked by the group coordinator, with GroupRules.
         allow(ClientFrame.GroupCall.class);
         // Checked by KafkaTransactions, with TransactionalIdRules.
         allow(ClientFrame.TransactionCall.class);
-        // Checked by Administration with VerbRules.
+        // Checked by AdminAccess with VerbRules.
         allow(ClientFrame.Admin.class);
         // Filtered by XABranches.
         allow(ClientFrame.RecoverBranches.class);

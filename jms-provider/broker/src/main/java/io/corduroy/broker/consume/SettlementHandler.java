@@ -182,7 +182,7 @@ public final class SettlementHandler {
                 durable.add(range);
                 continue;
             }
-            release(delivery, range, consumer.sessionName());
+            handOver(delivery, range, consumer.sessionName());
             state.transientChanges().acknowledge(subscription, range);
         }
         if (!durable.isEmpty()) {
@@ -190,7 +190,7 @@ public final class SettlementHandler {
                     durable,
                     part -> journal.write.acknowledged(subscription.id(), 0, part),
                     subscription.destination());
-            durable.forEach(range -> release(delivery, range, consumer.sessionName()));
+            durable.forEach(range -> handOver(delivery, range, consumer.sessionName()));
         }
         return withOthers;
     }
@@ -260,7 +260,7 @@ public final class SettlementHandler {
         }
     }
 
-    private static void release(SubscriptionDelivery delivery, LaneRange range, MessageHolder to) {
+    private static void handOver(SubscriptionDelivery delivery, LaneRange range, MessageHolder to) {
         for (long s = range.firstSequence(); s <= range.lastSequence(); s++) {
             Consumer holder = delivery.holder(range.lane(), s);
             if (holder != null) {
@@ -294,7 +294,7 @@ public final class SettlementHandler {
         consumer.settleFormer(held);
         draft.holder.onAcknowledged(consumer);
         for (LaneRange range : held) {
-            release(delivery, range, draft.holder);
+            handOver(delivery, range, draft.holder);
             draft.acknowledgments += range.count();
             client.traffic().acknowledged.add(range.count(), journal.nowMs());
             draft.acknowledged.add(
@@ -404,7 +404,7 @@ public final class SettlementHandler {
             return;
         }
         if (redelivery.deadLetter(delivery.subscription(), consumer.redelivery(), held)) {
-            held.forEach(range -> release(delivery, range, consumer.sessionName()));
+            held.forEach(range -> handOver(delivery, range, consumer.sessionName()));
             delivery.forgetIfIdle(consumer);
         } else {
             returnCounted(consumer, held, consumer.redelivery().forRejectedDeadLetters());
@@ -467,7 +467,7 @@ public final class SettlementHandler {
                 counting,
                 consumer.sessionName(),
                 consumer.sessionName()::isFollowedBy);
-        counting.forEach(range -> release(delivery, range, MessageHolder.Nobody.RETURNING));
+        counting.forEach(range -> handOver(delivery, range, MessageHolder.Nobody.RETURNING));
         returnUnseen(consumer, former.build());
         delivery.onceReleased(former.build(), consumer.sessionName(), consumer.sessionName()::isFollowedBy)
                 .run();
@@ -523,7 +523,7 @@ public final class SettlementHandler {
         }
         delivery.onReleasing(held, consumer);
         for (LaneRange range : held) {
-            release(delivery, range, MessageHolder.Nobody.RETURNING);
+            handOver(delivery, range, MessageHolder.Nobody.RETURNING);
             for (long s = range.firstSequence(); s <= range.lastSequence(); s++) {
                 state.transientChanges().giveBack(delivery.subscription(), range.lane(), s);
             }

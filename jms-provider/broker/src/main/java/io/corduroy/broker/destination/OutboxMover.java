@@ -35,9 +35,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Moves messages to queues on other partitions. They first move within this partition into an outbox, which is a queue
- * whose {@code dead-letter-queue} setting names the target. The {@code Forwarder} then empties the outbox. It is the
- * only durable state, so a new leader simply continues.
+ * Moves messages to a queue. If that queue is on another partition, they first move into an outbox, which is a local
+ * queue whose {@code dead-letter-queue} setting names the target. The {@code Forwarder} then empties the outbox. It is
+ * the only durable state, so a new leader simply continues.
  */
 public final class OutboxMover implements LeaderTask {
     private static final Logger LOG = LoggerFactory.getLogger(OutboxMover.class);
@@ -117,7 +117,10 @@ public final class OutboxMover implements LeaderTask {
         return open(outboxOf(target), target, Map.of());
     }
 
-    /** An outbox whose messages reach the target with a given queue as their original destination. */
+    /**
+     * An outbox whose messages reach the target with a given queue as their original destination. Its
+     * {@code expiry-queue} setting only stores that name; nothing expires in an outbox.
+     */
     public DestinationName openFrom(DestinationName source, DestinationName target) {
         String pair = target.name() + "." + UUID.nameUUIDFromBytes(source.name().getBytes(StandardCharsets.UTF_8));
         return open(

@@ -503,6 +503,7 @@ public final class SendHandler implements LeaderTask {
         return progress;
     }
 
+    /** A send's record is applied, and so committed. {@link #flushConfirmations} sends its confirmation. */
     public void onApplied(ProducerSequences producer, long sequence) {
         ProducerProgress progress = producers.get(producer.number());
         if (progress != null) {

@@ -25,7 +25,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds expired messages by the leader's clock (Jakarta Messaging 3.1, 3.4.9), during dispatch and in a background
+ * Finds expired messages by the leader's clock (Jakarta Messaging 3.1, 3.4.9), as dispatch reports them and in a background
  * sweep. The sweep takes a bounded step per turn, keeps its place, and skips index chunks without expired messages. In-flight
  * messages are left to their consumers.
  */

@@ -240,7 +240,7 @@ public final class Receiver {
         settlement.settle(messages, outcome, completion);
     }
 
-    /** Like {@link #settle} for messages that may come back here. Later ones wait for those that do so at once. */
+    /** Like {@link #settle} for messages that may come back here. Later messages wait for them, unless they have a redelivery delay. */
     public void release(List<UnsettledMessage> messages, DeliveryOutcome outcome, Completion<Nothing> completion) {
         settlement.release(messages, outcome, completion);
     }

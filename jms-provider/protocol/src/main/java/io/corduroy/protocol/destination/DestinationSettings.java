@@ -156,7 +156,7 @@ public record DestinationSettings(
      * @return milliseconds, 0 or more
      */
     public long delayAfterDeliveriesMs(int deliveries) {
-        // Multiplied step by step: Math.pow may differ between machines, and replicas have to agree.
+        // Multiplied step by step: Math.pow may differ between machines.
         double delayMs = (double) redeliveryDelayMs;
         double maxMs = (double) redeliveryMaxDelayMs;
         for (int i = 1; i < deliveries && delayMs > 0 && delayMs < maxMs && redeliveryBackoff > 1; i++) {
