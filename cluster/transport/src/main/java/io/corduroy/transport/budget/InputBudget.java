@@ -43,7 +43,11 @@ public final class InputBudget {
         used = pool.open(limitBytes);
     }
 
-    /** @param onGranted is called, under this object's lock, only if the reservation had to wait */
+    /**
+     * Reserves memory for a frame, at once or when others have released enough.
+     *
+     * @param onGranted is called, under this object's lock, only if the reservation had to wait
+     */
     public synchronized Reservation reserve(int bytes, Runnable onGranted) {
         Reservation reservation = new Reservation(bytes, onGranted);
         if (!tryGrant(reservation)) {

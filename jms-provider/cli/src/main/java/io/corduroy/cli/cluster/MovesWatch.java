@@ -41,6 +41,8 @@ public final class MovesWatch {
     }
 
     /**
+     * Blocks until no replica is moving.
+     *
      * @throws JMSException if no node responds for 30 seconds
      */
     public void await() throws JMSException {

@@ -23,7 +23,11 @@ public final class ExposureCheck {
         check(config, Authenticators.isEnabled(config));
     }
 
-    /** @param authenticates whether clients must log in */
+    /**
+     * Throws a {@link ConfigException} if the settings leave the node too open.
+     *
+     * @param authenticates whether clients must log in
+     */
     public static void check(NodeConfig config, boolean authenticates) {
         requireTlsIfConfigured(config);
         boolean needsCertificates =

@@ -87,7 +87,11 @@ public final class NumberAllocator {
         }
     }
 
-    /** @param type {@link ItemType#SKIPPED_CLIENTS} or {@link ItemType#SKIPPED_PRODUCERS} */
+    /**
+     * Writes the skipped numbers to a checkpoint.
+     *
+     * @param type {@link ItemType#SKIPPED_CLIENTS} or {@link ItemType#SKIPPED_PRODUCERS}
+     */
     public void write(ItemWriter writer, int type) {
         skipped.forEach((first, end) -> writer.item(type, first, end));
     }
