@@ -26,42 +26,17 @@ public final class CheckpointTask {
     private final CheckpointReserve reserve;
     private final LogTuning tuning;
 
-    /** The outcome of the task. */
-    public static final class Result {
-        private final CheckpointHeader header;
-        private final Optional<IOException> failure;
-        private final boolean logFsyncFailed;
-        private final List<String> deleted;
-
-        private Result(
-                CheckpointHeader header, Optional<IOException> failure, boolean logFsyncFailed, List<String> deleted) {
-            this.header = header;
-            this.failure = failure;
-            this.logFsyncFailed = logFsyncFailed;
-            this.deleted = deleted;
-        }
-
+    /**
+     * The outcome of the task.
+     *
+     * @param failure the error, if the checkpoint failed. The previous checkpoint then remains valid
+     * @param deleted the older checkpoints that were deleted on success
+     */
+    public record Result(
+            CheckpointHeader header, Optional<IOException> failure, boolean logFsyncFailed, List<String> deleted) {
         /** Everything below this position need not be replayed, if the checkpoint succeeded. */
         public long appliedPosition() {
             return header.appliedPosition();
-        }
-
-        /** The error, if the checkpoint failed. The previous checkpoint then remains valid. */
-        public Optional<IOException> failure() {
-            return failure;
-        }
-
-        CheckpointHeader header() {
-            return header;
-        }
-
-        boolean logFsyncFailed() {
-            return logFsyncFailed;
-        }
-
-        /** The older checkpoints that were deleted on success. */
-        List<String> deleted() {
-            return deleted;
         }
     }
 

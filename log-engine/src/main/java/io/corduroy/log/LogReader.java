@@ -83,7 +83,7 @@ public final class LogReader {
     public ReadTask decode(List<RecordBatch> stored, BatchDecoder decoder) {
         Segment segment = segments.get(stored.get(0).position());
         segment.pendingReads++;
-        return new ReadTask(segment, truncations, stored, decoder);
+        return ReadTask.decoding(segment, truncations, stored, decoder);
     }
 
     /**
@@ -95,6 +95,11 @@ public final class LogReader {
      * @throws IllegalArgumentException if nothing is written there yet
      */
     public ReadTask read(long batchPosition, int readAheadBytes) {
+        return ReadTask.reading(reserve(batchPosition, readAheadBytes));
+    }
+
+    /** Keeps the segment from being deleted until the read ends. */
+    private ReadTask.Range reserve(long batchPosition, int readAheadBytes) {
         if (batchPosition < 0 || batchPosition >= flushes.writtenPosition()) {
             throw new IllegalArgumentException(
                     "position " + batchPosition + " is not below the written position " + flushes.writtenPosition());
@@ -102,12 +107,12 @@ public final class LogReader {
         Segment segment = segments.get(batchPosition);
         segment.pendingReads++;
         long end = Math.min(segment.end, flushes.writtenPosition());
-        return new ReadTask(segment, batchPosition, end, readAheadBytes, stepBytes, truncations);
+        return new ReadTask.Range(segment, batchPosition, end, readAheadBytes, stepBytes, truncations);
     }
 
     /** As {@link #read(long, int)}, for a caller that knows about how many bytes those batches have. A wrong number costs only time. */
     public ReadTask read(long batchPosition, int readAheadBytes, int expectedBytes) {
-        return new ReadTask(read(batchPosition, readAheadBytes), expectedBytes);
+        return ReadTask.reading(reserve(batchPosition, readAheadBytes), expectedBytes);
     }
 
     /**
@@ -115,7 +120,7 @@ public final class LogReader {
      * lies between those that are close together.
      */
     public ReadTask read(WantedBatches wanted) {
-        return new ReadTask(read(wanted.position(0), 0), wanted);
+        return ReadTask.selecting(reserve(wanted.position(0), 0), wanted);
     }
 
     /**
@@ -123,7 +128,7 @@ public final class LogReader {
      * is longer than expected or is damaged. A {@link #read} of that batch reports the damage.
      */
     public ReadTask transfer(BatchTransfer to) {
-        return new ReadTask(read(to.nextPosition(), alignmentBytes), to);
+        return ReadTask.transferring(reserve(to.nextPosition(), alignmentBytes), to);
     }
 
     public void onRead(ReadTask.Result result) {

@@ -17,16 +17,11 @@ public final class ReadTask {
     /** Covers most batches, so that the header needs no separate read. */
     private static final int ONE_BATCH_BYTES = 16 << 10;
 
-    private final Segment segment;
+    private final Range range;
     private final SegmentFile file;
     private final long base;
-    private final long position;
-    private final long endPosition;
-    private final int readAheadBytes;
     private final int firstReadBytes;
-    private final int stepBytes;
     private final @Nullable WantedBatches wanted;
-    private final int truncations;
     private final List<RecordBatch> stored;
     private final @Nullable BatchDecoder decoder;
     private final @Nullable BatchTransfer transfer;
@@ -44,101 +39,61 @@ public final class ReadTask {
     }
 
     /**
+     * The part of a segment that a task may read.
+     *
      * @param endPosition end of the readable part of the segment
      * @param stepBytes how much is read with one system call, unless a batch is longer
      * @param truncations the log's truncation count when the read began
      */
-    ReadTask(Segment segment, long position, long endPosition, int readAheadBytes, int stepBytes, int truncations) {
-        this(
-                segment,
-                position,
-                endPosition,
-                readAheadBytes,
-                Math.max(readAheadBytes, ONE_BATCH_BYTES),
-                stepBytes,
-                null,
-                truncations,
-                List.of(),
-                null,
-                null);
+    record Range(
+            Segment segment, long position, long endPosition, int readAheadBytes, int stepBytes, int truncations) {}
+
+    /** Reads consecutive batches of unknown length. */
+    static ReadTask reading(Range range) {
+        return reading(range, Math.max(range.readAheadBytes, ONE_BATCH_BYTES));
     }
 
-    /** Sets the length of a read's first system call. */
-    ReadTask(ReadTask read, int expectedBytes) {
-        this(read, null, expectedBytes);
+    /** Reads consecutive batches, with a first system call of the expected length. */
+    static ReadTask reading(Range range, int expectedBytes) {
+        return new ReadTask(range, expectedBytes, null, List.of(), null, null);
     }
 
-    /** Limits a read to some batches. */
-    ReadTask(ReadTask read, WantedBatches wanted) {
-        this(read, wanted, 0);
+    /** Reads only some batches. */
+    static ReadTask selecting(Range range, WantedBatches wanted) {
+        return new ReadTask(range, 0, wanted, List.of(), null, null);
     }
 
-    private ReadTask(ReadTask read, @Nullable WantedBatches wanted, int expectedBytes) {
-        this(
-                read.segment,
-                read.position,
-                read.endPosition,
-                read.readAheadBytes,
-                expectedBytes,
-                read.stepBytes,
-                wanted,
-                read.truncations,
-                List.of(),
-                null,
-                null);
+    /** Transfers batches, and reads the range's read-ahead beyond the records of each. */
+    static ReadTask transferring(Range range, BatchTransfer transfer) {
+        return new ReadTask(range, 0, null, List.of(), null, transfer);
     }
 
-    /** Turns a read into a transfer, which reads its read-ahead beyond the records of each batch. */
-    ReadTask(ReadTask read, BatchTransfer transfer) {
-        this(
-                read.segment,
-                read.position,
-                read.endPosition,
-                read.readAheadBytes,
-                0,
-                read.stepBytes,
-                null,
-                read.truncations,
-                List.of(),
-                null,
-                transfer);
-    }
-
-    /** A task that decodes batches which are in memory. */
-    ReadTask(Segment segment, int truncations, List<RecordBatch> stored, BatchDecoder decoder) {
-        this(segment, stored.get(0).position(), 0, 0, 0, 0, null, truncations, List.copyOf(stored), decoder, null);
+    /** Decodes batches that are in memory. */
+    static ReadTask decoding(Segment segment, int truncations, List<RecordBatch> stored, BatchDecoder decoder) {
+        Range empty = new Range(segment, stored.get(0).position(), 0, 0, 0, truncations);
+        return new ReadTask(empty, 0, null, List.copyOf(stored), decoder, null);
     }
 
     private ReadTask(
-            Segment segment,
-            long position,
-            long endPosition,
-            int readAheadBytes,
+            Range range,
             int firstReadBytes,
-            int stepBytes,
             @Nullable WantedBatches wanted,
-            int truncations,
             List<RecordBatch> stored,
             @Nullable BatchDecoder decoder,
             @Nullable BatchTransfer transfer) {
-        this.transfer = transfer;
+        this.range = range;
+        this.file = range.segment.file;
+        this.base = range.segment.base;
+        this.firstReadBytes = firstReadBytes;
+        this.wanted = wanted;
         this.stored = stored;
         this.decoder = decoder;
-        this.segment = segment;
-        this.file = segment.file;
-        this.base = segment.base;
-        this.position = position;
-        this.endPosition = endPosition;
-        this.readAheadBytes = readAheadBytes;
-        this.firstReadBytes = firstReadBytes;
-        this.stepBytes = stepBytes;
-        this.wanted = wanted;
-        this.truncations = truncations;
+        this.transfer = transfer;
     }
 
     /** Position of the requested batch. Shells may sort tasks by it. */
     public long position() {
-        return position;
+        return range.position;
     }
 
     /** Whether it comes from {@link LogReader#decode}, so that its result has decoded batches. */
@@ -153,11 +108,11 @@ public final class ReadTask {
 
     /** For the owner's thread only. */
     Segment segment() {
-        return segment;
+        return range.segment;
     }
 
     int truncations() {
-        return truncations;
+        return range.truncations;
     }
 
     /**
@@ -184,22 +139,22 @@ public final class ReadTask {
 
     /** The end of what this task can read. */
     long endPosition() {
-        return endPosition;
+        return range.endPosition;
     }
 
     /** Copies the stored bytes from this task's position until the buffer is full or the segment ends. */
     void readInto(ByteBuffer bytes) throws IOException {
-        int length = (int) Math.min(bytes.remaining(), endPosition - position);
-        if (file.open().read(position - base, bytes.slice(bytes.position(), length)) < length) {
-            throw new IOException(file.name() + " ends before position " + (position + length));
+        int length = (int) Math.min(bytes.remaining(), range.endPosition - range.position);
+        if (file.open().read(range.position - base, bytes.slice(bytes.position(), length)) < length) {
+            throw new IOException(file.name() + " ends before position " + (range.position + length));
         }
         bytes.position(bytes.position() + length);
     }
 
     private void transfer(BatchTransfer to) throws IOException {
-        for (long next = position; next >= base && next < endPosition; next = to.nextPosition()) {
-            int atMostBytes = BatchFormat.HEADER_BYTES + to.nextBytes() + readAheadBytes;
-            ByteBuffer batch = file.open().borrow(next - base, (int) Math.min(atMostBytes, endPosition - next));
+        for (long next = range.position; next >= base && next < range.endPosition; next = to.nextPosition()) {
+            int atMostBytes = BatchFormat.HEADER_BYTES + to.nextBytes() + range.readAheadBytes;
+            ByteBuffer batch = file.open().borrow(next - base, (int) Math.min(atMostBytes, range.endPosition - next));
             if (!BatchFormat.isIntact(batch, next)) {
                 return;
             }
@@ -229,24 +184,29 @@ public final class ReadTask {
     private List<RecordBatch> read(LongConsumer reserve) throws IOException {
         List<RecordBatch> batches = new ArrayList<>();
         if (wanted == null) {
-            readRun(position, position + Math.max(readAheadBytes, 1), firstReadBytes, batches, reserve);
+            readRun(
+                    range.position,
+                    range.position + Math.max(range.readAheadBytes, 1),
+                    firstReadBytes,
+                    batches,
+                    reserve);
             return batches;
         }
         int first = 0;
         do {
-            int last = wanted.lastOfRun(first, endPosition);
+            int last = wanted.lastOfRun(first, range.endPosition);
             long from = wanted.position(first);
             readRun(from, wanted.position(last) + 1, wanted.endOfRun(last) - from, batches, reserve);
             first = last + 1;
-        } while (first < wanted.count() && wanted.position(first) < endPosition);
+        } while (first < wanted.count() && wanted.position(first) < range.endPosition);
         return batches;
     }
 
     /** Adds the consecutive batches that begin in a range. */
     private void readRun(long from, long to, long windowBytes, List<RecordBatch> batches, LongConsumer reserve)
             throws IOException {
-        long limit = Math.min(endPosition, to);
-        int window = (int) Math.min(windowBytes, endPosition - from);
+        long limit = Math.min(range.endPosition, to);
+        int window = (int) Math.min(windowBytes, range.endPosition - from);
         reserve.accept(window);
         ByteBuffer ahead = borrow(from, from + window);
         long next = from;
@@ -264,7 +224,7 @@ public final class ReadTask {
                 if (batches.isEmpty()) {
                     throw new CorruptLogException(
                             file.name(),
-                            position,
+                            range.position,
                             e.found,
                             e.expected,
                             "restore the file from a replica or a backup; \"log verify\" lists all damage");
@@ -276,17 +236,17 @@ public final class ReadTask {
 
     /** A file lends its own buffer for a step, and would have to allocate a longer one. */
     private ByteBuffer borrow(long from, long to) throws IOException {
-        return file.open().borrow(from - base, (int) Math.min(stepBytes, to - from));
+        return file.open().borrow(from - base, (int) Math.min(range.stepBytes, to - from));
     }
 
     /** Copies the next batch out of the window. One that crosses the window's end uses it up, and reads the rest itself. */
     private RecordBatch batchAt(long at, long leastEpoch, ByteBuffer window, LongConsumer reserve)
             throws IOException, BadBatch {
         byte[] header = new byte[BatchFormat.HEADER_BYTES];
-        if (endPosition - at < header.length || !fill(header, 0, at, window)) {
+        if (range.endPosition - at < header.length || !fill(header, 0, at, window)) {
             throw new BadBatch(BatchFormat.FOUND_END_OF_FILE, "a batch");
         }
-        int length = BatchFormat.checkHeader(header, 0, endPosition - at, at);
+        int length = BatchFormat.checkHeader(header, 0, range.endPosition - at, at);
         if (length - header.length > window.remaining()) {
             reserve.accept(length);
         }

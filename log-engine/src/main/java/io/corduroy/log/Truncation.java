@@ -9,27 +9,12 @@ import java.util.OptionalLong;
  * Truncates the log's files. The removed batches record each other as fsynced, so a crash halfway would look like
  * corruption. A marker file that names the new end therefore exists for the whole operation, and recovery repeats the
  * truncation if it finds one.
+ *
+ * @param last the new last segment
+ * @param writtenEnd end of the data that may have been written
+ * @param behind later segments whose files exist
  */
-final class Truncation {
-    private final Storage storage;
-    private final long position;
-    private final Segment last;
-    private final long writtenEnd;
-    private final List<Segment> behind;
-
-    /**
-     * @param last the new last segment
-     * @param writtenEnd end of the data that may have been written
-     * @param behind later segments whose files exist
-     */
-    Truncation(Storage storage, long position, Segment last, long writtenEnd, List<Segment> behind) {
-        this.storage = storage;
-        this.position = position;
-        this.last = last;
-        this.writtenEnd = writtenEnd;
-        this.behind = behind;
-    }
-
+record Truncation(Storage storage, long position, Segment last, long writtenEnd, List<Segment> behind) {
     /** Truncates durably. Blocks on the disk. */
     void run() throws IOException {
         finish(announce(storage, position));
