@@ -30,19 +30,6 @@ public record WatchConfig(
         LinkOptions links,
         Optional<InetSocketAddress> advertised) {
 
-    /** For a node that is reached at the address where it listens. */
-    public WatchConfig(
-            String cluster,
-            int node,
-            String host,
-            int port,
-            List<String> others,
-            Discovery discovery,
-            Optional<Path> stack,
-            LinkOptions links) {
-        this(cluster, node, host, port, others, discovery, stack, links, Optional.empty());
-    }
-
     public WatchConfig {
         others = List.copyOf(others);
     }

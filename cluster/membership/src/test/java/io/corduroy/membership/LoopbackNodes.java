@@ -38,7 +38,8 @@ final class LoopbackNodes implements AutoCloseable {
     }
 
     WatchConfig config(int node, String host, int port, Discovery discovery, LinkOptions links) {
-        return new WatchConfig(name(), node, host, port, addresses(), discovery, Optional.empty(), links);
+        return new WatchConfig(
+                name(), node, host, port, addresses(), discovery, Optional.empty(), links, Optional.empty());
     }
 
     NodeWatch join(int node, BlockingQueue<List<Integer>> views) throws IOException {

@@ -58,7 +58,8 @@ final class NodeProcess implements AutoCloseable {
                 List.of(args[4].split(",", -1)),
                 Discovery.NODES,
                 Optional.empty(),
-                args.length > 5 ? PeerHandshakeTest.tls(Path.of(args[5])) : LinkOptions.defaults());
+                args.length > 5 ? PeerHandshakeTest.tls(Path.of(args[5])) : LinkOptions.defaults(),
+                Optional.empty());
         NodeWatch.join(config, view -> System.out.println(System.currentTimeMillis() + " " + view));
         new CountDownLatch(1).await(); // until it is killed
     }

@@ -73,7 +73,8 @@ class NodeWatchTest {
                 List.of("127.0.0.1[" + nodes.port(1) + "]", "127.0.0.1[" + nodes.port(3) + "]"),
                 Discovery.NODES,
                 Optional.empty(),
-                LinkOptions.defaults());
+                LinkOptions.defaults(),
+                Optional.empty());
 
         nodes.join(knowsOne, views::add, 1_000);
 

@@ -41,7 +41,8 @@ import org.slf4j.LoggerFactory;
 @Tag("slow")
 class PeerHandshakeTest {
     private static final LinkOptions OPEN = LinkOptions.defaults();
-    private static final LinkOptions SECRET = OPEN.withSecret(new SharedSecret("known to nodes 1 and 2"));
+    private static final LinkOptions SECRET =
+            OPEN.withSecret(new SharedSecret("known to nodes 1 and 2", SharedSecret.Use.REQUIRED));
 
     private final LoopbackNodes nodes = new LoopbackNodes();
     private final BlockingQueue<List<Integer>> views = new LinkedBlockingQueue<>();
@@ -152,7 +153,9 @@ class PeerHandshakeTest {
     void rejectsAPeerWithAnotherSecret() throws Exception {
         assertSeeEachOther(SECRET);
 
-        assertStaysAlone(OPEN.withSecret(new SharedSecret("guessed")), "need the same cluster.secret");
+        assertStaysAlone(
+                OPEN.withSecret(new SharedSecret("guessed", SharedSecret.Use.REQUIRED)),
+                "need the same cluster.secret");
     }
 
     @Test
@@ -164,7 +167,8 @@ class PeerHandshakeTest {
 
     @Test
     void asksForTheSecretBehindTlsToo() throws Exception {
-        LinkOptions both = tls("listener").withSecret(new SharedSecret("known to nodes 1 and 2"));
+        LinkOptions both =
+                tls("listener").withSecret(new SharedSecret("known to nodes 1 and 2", SharedSecret.Use.REQUIRED));
         assertSeeEachOther(both);
 
         assertStaysAlone(tls("listener"), "rejected a membership connection from 127.0.0.1");

@@ -15,6 +15,7 @@ import io.corduroy.replication.Membership;
 import io.corduroy.replication.PeerMessage;
 import io.corduroy.replication.Release;
 import io.corduroy.replication.ReplicaConfig;
+import io.corduroy.replication.ReplicaTuning;
 import io.corduroy.replication.StoredVote;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -37,7 +38,7 @@ class RecoveredClusterTest {
             .withCacheBytes(4096, 4096);
     /** Sends one batch after the other, so that every state between them can be seen. */
     private static final ReplicaConfig ONE_BY_ONE =
-            new ReplicaConfig(800 * MS, 100 * MS, 1 << 20, 1, 1 << 20, 64 << 20);
+            new ReplicaConfig(800 * MS, 100 * MS, 1 << 20, 1, 1 << 20, 64 << 20, false, ReplicaTuning.DEFAULTS);
 
     private final Map<Integer, Member> members = new TreeMap<>();
     private final Deque<Step> steps = new ArrayDeque<>();

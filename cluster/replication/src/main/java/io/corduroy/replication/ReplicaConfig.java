@@ -36,31 +36,13 @@ public record ReplicaConfig(
         }
     }
 
-    /** Settings for a replica that acknowledges after fsync. */
-    public ReplicaConfig(
-            long leaseNs,
-            long heartbeatNs,
-            int windowBytes,
-            int maxAppendBytes,
-            long keepBytes,
-            long copyBytesPerSecond) {
-        this(
-                leaseNs,
-                heartbeatNs,
-                windowBytes,
-                maxAppendBytes,
-                keepBytes,
-                copyBytesPerSecond,
-                false,
-                ReplicaTuning.DEFAULTS);
-    }
-
     /**
      * The defaults: lease 800 ms, heartbeat 100 ms, window 16 MiB, requests of 1 MiB, 256 MiB retained, and full copies
      * at 64 MiB/s.
      */
     public static ReplicaConfig standard() {
-        return new ReplicaConfig(800_000_000L, 100_000_000L, 16 << 20, 1 << 20, 256 << 20, 64 << 20);
+        return new ReplicaConfig(
+                800_000_000L, 100_000_000L, 16 << 20, 1 << 20, 256 << 20, 64 << 20, false, ReplicaTuning.DEFAULTS);
     }
 
     /** These settings with another retention and copy rate for lagging replicas. */

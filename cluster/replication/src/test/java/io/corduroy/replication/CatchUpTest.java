@@ -28,7 +28,8 @@ class CatchUpTest extends ThreeReplicas {
 
     @Test
     void aFollowerThatTakesLittleAtATimeIsNotSentTheWholeWindowEachTime() {
-        cluster.restartWith(new ReplicaConfig(80 * MS, 10 * MS, 2 << 20, 64 << 10, 1 << 30, 1 << 30));
+        cluster.restartWith(new ReplicaConfig(
+                80 * MS, 10 * MS, 2 << 20, 64 << 10, 1 << 30, 1 << 30, false, ReplicaTuning.DEFAULTS));
         elect(0);
         cluster.isolate(2, true);
         while (node(0).endPosition() < 2 << 20) {

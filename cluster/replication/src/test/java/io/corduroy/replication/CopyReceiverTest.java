@@ -27,7 +27,7 @@ class CopyReceiverTest {
     @ParameterizedTest
     @CsvSource({"checkpoint-0000000001, true", "invalid, true", "invalid, false"})
     void aCopyThatIsCancelledOrFailsAtItsStartMakesWayForTheNext(String file, boolean cancelled) throws IOException {
-        ReplicaConfig config = new ReplicaConfig(80, 10, 4096, 1024, 0, 1);
+        ReplicaConfig config = new ReplicaConfig(80, 10, 4096, 1024, 0, 1, false, ReplicaTuning.DEFAULTS);
         OpenedLog opened = PartitionLog.open(new SimulatedDisk(1).storage(), LogConfig.durable());
         opened.restore(entry -> {});
         opened.replay(batch -> {});

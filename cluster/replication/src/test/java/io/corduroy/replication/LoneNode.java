@@ -39,8 +39,8 @@ final class LoneNode implements NodeEnvironment {
         this.rules = rules;
         this.bound = bound;
         config = bound.byBatch()
-                ? new ReplicaConfig(LEASE_NS, LEASE_NS / 8, 1, 1, 0, 1)
-                : new ReplicaConfig(LEASE_NS, LEASE_NS / 8, 4096, 1024, 0, 1);
+                ? new ReplicaConfig(LEASE_NS, LEASE_NS / 8, 1, 1, 0, 1, false, ReplicaTuning.DEFAULTS)
+                : new ReplicaConfig(LEASE_NS, LEASE_NS / 8, 4096, 1024, 0, 1, false, ReplicaTuning.DEFAULTS);
         node = new SimulatedNode(number, this, ALL, newDisk(number));
         node.start();
     }

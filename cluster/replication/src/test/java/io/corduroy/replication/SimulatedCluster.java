@@ -83,8 +83,9 @@ final class SimulatedCluster implements NodeEnvironment {
         lossPercent = random.nextInt(3) == 0 ? 10 : 0;
         nominationPercent = random.nextInt(3) == 0 ? 15 : 2;
         config = calm || random.nextBoolean()
-                ? new ReplicaConfig(80 * MS, 10 * MS, 4096, 1024, 2048, 1 << 30)
-                : new ReplicaConfig(80 * MS, 10 * MS, 1, 1, 0, 1 << 30); // one batch after the other
+                ? new ReplicaConfig(80 * MS, 10 * MS, 4096, 1024, 2048, 1 << 30, false, ReplicaTuning.DEFAULTS)
+                : new ReplicaConfig(
+                        80 * MS, 10 * MS, 1, 1, 0, 1 << 30, false, ReplicaTuning.DEFAULTS); // one batch after the other
         clockRates = new double[count];
         deleting = !calm && random.nextBoolean();
         cut = new boolean[count][count];

@@ -62,7 +62,8 @@ final class InVmLink<F> implements Link<F>, NettyLoop.OwnedLink {
         this.codec = codec;
         this.options = options;
         this.peer = peer;
-        this.outgoing = new SendQueue<>(options.lowWaterMarkBytes(), options.highWaterMarkBytes());
+        this.outgoing = new SendQueue<>(
+                options.waterMarks().lowBytes(), options.waterMarks().highBytes(), null);
         this.handler = handler.apply(this);
     }
 

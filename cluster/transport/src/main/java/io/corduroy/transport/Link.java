@@ -155,14 +155,14 @@ public interface Link<F> {
     void resumeReading();
 
     /**
-     * Ends the handshake: the frame limit rises from {@link LinkOptions#handshakeMaxFrameBytes()} to {@link
-     * FrameCodec#maxFrameBytes()}, and {@link LinkOptions#handshakeTimeoutMs()} no longer applies. Call it once the
+     * Ends the handshake: the frame limit rises from {@link LinkOptions.Handshake#maxFrameBytes()} to {@link
+     * FrameCodec#maxFrameBytes()}, and {@link LinkOptions.Handshake#timeoutMs()} no longer applies. Call it once the
      * peer is authenticated.
      */
     void raiseFrameLimit();
 
     /**
-     * Replaces {@link LinkOptions#readIdleMs()}, once the peer's heartbeat interval is known. No effect in-VM.
+     * Replaces {@link LinkOptions.Idle#readMs()}, once the peer's heartbeat interval is known. No effect in-VM.
      *
      * @param silenceMs the timeout; 0 disables it
      */
@@ -176,7 +176,7 @@ public interface Link<F> {
         return false;
     }
 
-    /** Lowers {@link LinkOptions#writeIdleMs()} to at most this, for all links of the socket. Without a meaning in-VM. */
+    /** Lowers {@link LinkOptions.Idle#writeMs()} to at most this, for all links of the socket. Without a meaning in-VM. */
     default void lowerWriteIdle(int idleMs) {}
 
     /** Raises {@link LinkOptions#lingerMs()} for a later {@link #closeAfter} of a TCP link, unless that follows a fault. */

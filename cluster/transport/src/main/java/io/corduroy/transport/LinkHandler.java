@@ -24,7 +24,7 @@ public interface LinkHandler<F> {
     /** {@link Link#isWritable()} was false and is true again, or {@link DispatchRoom#admits} may be asked again. */
     default void onWritable(Link<F> link) {}
 
-    /** Nothing was sent for {@link LinkOptions#writeIdleMs()}: the owner may send a heartbeat. Never called in-VM. */
+    /** Nothing was sent for {@link LinkOptions.Idle#writeMs()}: the owner may send a heartbeat. Never called in-VM. */
     default void onIdle(Link<F> link) {}
 
     /** Whether frames that have reached a paused socket link are still delivered after a close or reset by the peer. */

@@ -9,49 +9,56 @@ import java.util.Optional;
  * How links behave. Times are in milliseconds, 0 switches a timer off; in-VM links use the water marks and {@code lingerMs} only.
  *
  * @param connectTimeoutMs how long a TCP connect may take for each address of a host; TLS gets the same again
- * @param handshakeTimeoutMs from connection to {@link Link#raiseFrameLimit()}; a peer that is slower is disconnected
- * @param handshakeMaxFrameBytes the largest frame until then, which limits what an unauthenticated peer can allocate
- * @param readIdleMs a peer that sends nothing for so long is disconnected
- * @param writeIdleMs when nothing was sent for so long, {@link LinkHandler#onIdle} is called
- * @param lowWaterMarkBytes queued bytes at which an unwritable link becomes writable again
- * @param highWaterMarkBytes queued bytes beyond which a link is not writable
  * @param lingerMs how long {@link Link#closeAfter} may take, apart from pauses of this process
  * @param tls empty for plain TCP
  * @param secret what both ends must know before a frame is read; empty for none
  */
 public record LinkOptions(
         int connectTimeoutMs,
-        int handshakeTimeoutMs,
-        int handshakeMaxFrameBytes,
-        int readIdleMs,
-        int writeIdleMs,
-        int lowWaterMarkBytes,
-        int highWaterMarkBytes,
+        Handshake handshake,
+        Idle idle,
+        WaterMarks waterMarks,
         int lingerMs,
         Optional<TlsOptions> tls,
         Optional<SharedSecret> secret) {
 
     private static final LinkOptions DEFAULTS = new LinkOptions(
             5_000,
-            10_000,
-            16 * 1024,
-            30_000,
-            10_000,
-            256 * 1024,
-            1024 * 1024,
+            new Handshake(10_000, 16 * 1024),
+            new Idle(30_000, 10_000),
+            new WaterMarks(256 * 1024, 1024 * 1024),
             2_000,
             Optional.empty(),
             Optional.empty());
 
+    /**
+     * The limits until {@link Link#raiseFrameLimit()}.
+     *
+     * @param timeoutMs from the connection on; a peer that is slower is disconnected
+     * @param maxFrameBytes the largest frame, which limits what an unauthenticated peer can allocate
+     */
+    public record Handshake(int timeoutMs, int maxFrameBytes) {}
+
+    /**
+     * The limits on silence.
+     *
+     * @param readMs a peer that sends nothing for so long is disconnected
+     * @param writeMs when nothing was sent for so long, {@link LinkHandler#onIdle} is called
+     */
+    public record Idle(int readMs, int writeMs) {}
+
+    /** A link with more than {@code highBytes} queued is not writable until its queue is down to {@code lowBytes}. */
+    public record WaterMarks(int lowBytes, int highBytes) {}
+
     /** Checks the ranges. */
     public LinkOptions {
         requireAtLeast(1, connectTimeoutMs, "connectTimeoutMs");
-        requireAtLeast(0, handshakeTimeoutMs, "handshakeTimeoutMs");
-        requireAtLeast(1, handshakeMaxFrameBytes, "handshakeMaxFrameBytes");
-        requireAtLeast(0, readIdleMs, "readIdleMs");
-        requireAtLeast(0, writeIdleMs, "writeIdleMs");
-        requireAtLeast(0, lowWaterMarkBytes, "lowWaterMarkBytes");
-        requireAtLeast(lowWaterMarkBytes + 1, highWaterMarkBytes, "highWaterMarkBytes");
+        requireAtLeast(0, handshake.timeoutMs(), "handshakeTimeoutMs");
+        requireAtLeast(1, handshake.maxFrameBytes(), "handshakeMaxFrameBytes");
+        requireAtLeast(0, idle.readMs(), "readIdleMs");
+        requireAtLeast(0, idle.writeMs(), "writeIdleMs");
+        requireAtLeast(0, waterMarks.lowBytes(), "lowWaterMarkBytes");
+        requireAtLeast(waterMarks.lowBytes() + 1, waterMarks.highBytes(), "highWaterMarkBytes");
         requireAtLeast(1, lingerMs, "lingerMs");
         Objects.requireNonNull(tls, "tls");
         Objects.requireNonNull(secret, "secret");
@@ -67,107 +74,40 @@ public record LinkOptions(
 
     /** The same with another connect timeout. */
     public LinkOptions withConnectTimeoutMs(int timeoutMs) {
-        return new LinkOptions(
-                timeoutMs,
-                handshakeTimeoutMs,
-                handshakeMaxFrameBytes,
-                readIdleMs,
-                writeIdleMs,
-                lowWaterMarkBytes,
-                highWaterMarkBytes,
-                lingerMs,
-                tls,
-                secret);
+        return new LinkOptions(timeoutMs, handshake, idle, waterMarks, lingerMs, tls, secret);
     }
 
     /** The same with other bounds for the handshake. */
     public LinkOptions withHandshake(int timeoutMs, int maxFrameBytes) {
         return new LinkOptions(
-                connectTimeoutMs,
-                timeoutMs,
-                maxFrameBytes,
-                readIdleMs,
-                writeIdleMs,
-                lowWaterMarkBytes,
-                highWaterMarkBytes,
-                lingerMs,
-                tls,
-                secret);
+                connectTimeoutMs, new Handshake(timeoutMs, maxFrameBytes), idle, waterMarks, lingerMs, tls, secret);
     }
 
     /** The same with other idle times. */
     public LinkOptions withIdle(int readMs, int writeMs) {
         return new LinkOptions(
-                connectTimeoutMs,
-                handshakeTimeoutMs,
-                handshakeMaxFrameBytes,
-                readMs,
-                writeMs,
-                lowWaterMarkBytes,
-                highWaterMarkBytes,
-                lingerMs,
-                tls,
-                secret);
+                connectTimeoutMs, handshake, new Idle(readMs, writeMs), waterMarks, lingerMs, tls, secret);
     }
 
     /** The same with other water marks. */
     public LinkOptions withWaterMarks(int lowBytes, int highBytes) {
         return new LinkOptions(
-                connectTimeoutMs,
-                handshakeTimeoutMs,
-                handshakeMaxFrameBytes,
-                readIdleMs,
-                writeIdleMs,
-                lowBytes,
-                highBytes,
-                lingerMs,
-                tls,
-                secret);
+                connectTimeoutMs, handshake, idle, new WaterMarks(lowBytes, highBytes), lingerMs, tls, secret);
     }
 
     /** The same with another time for last frames. */
     public LinkOptions withLingerMs(int timeMs) {
-        return new LinkOptions(
-                connectTimeoutMs,
-                handshakeTimeoutMs,
-                handshakeMaxFrameBytes,
-                readIdleMs,
-                writeIdleMs,
-                lowWaterMarkBytes,
-                highWaterMarkBytes,
-                timeMs,
-                tls,
-                secret);
+        return new LinkOptions(connectTimeoutMs, handshake, idle, waterMarks, timeMs, tls, secret);
     }
 
     /** The same over TLS. */
     public LinkOptions withTls(TlsOptions options) {
-        return new LinkOptions(
-                connectTimeoutMs,
-                handshakeTimeoutMs,
-                handshakeMaxFrameBytes,
-                readIdleMs,
-                writeIdleMs,
-                lowWaterMarkBytes,
-                highWaterMarkBytes,
-                lingerMs,
-                Optional.of(options),
-                secret);
+        return new LinkOptions(connectTimeoutMs, handshake, idle, waterMarks, lingerMs, Optional.of(options), secret);
     }
 
     /** The same with a shared secret that both ends must know. */
     public LinkOptions withSecret(SharedSecret known) {
-        return new LinkOptions(
-                connectTimeoutMs,
-                handshakeTimeoutMs,
-                handshakeMaxFrameBytes,
-                readIdleMs,
-                writeIdleMs,
-                lowWaterMarkBytes,
-                highWaterMarkBytes,
-                lingerMs,
-                tls,
-                Optional.of(known));
+        return new LinkOptions(connectTimeoutMs, handshake, idle, waterMarks, lingerMs, tls, Optional.of(known));
     }
 
     private static void requireAtLeast(int least, int value, String name) {

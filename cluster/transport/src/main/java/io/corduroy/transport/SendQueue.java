@@ -51,10 +51,6 @@ final class SendQueue<F> {
     private long chargedBytes;
     private boolean cleared;
 
-    SendQueue(int lowBytes, int highBytes) {
-        this(lowBytes, highBytes, null);
-    }
-
     SendQueue(int lowBytes, int highBytes, @Nullable BufferBudget budget) {
         this.budget = budget;
         this.lowBytes = lowBytes;

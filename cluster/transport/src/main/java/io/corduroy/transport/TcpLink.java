@@ -92,7 +92,7 @@ final class TcpLink<F> implements Link<F>, NettyLoop.OwnedLink, TcpSender.Listen
         this.refusals = refusals;
         this.sender = new TcpSender<>(loop, codec, options, budget, this);
         // A sender that heeds isWritable stays below this.
-        long maxQueuedBytes = 2L * options.highWaterMarkBytes() + codec.maxFrameBytes();
+        long maxQueuedBytes = 2L * options.waterMarks().highBytes() + codec.maxFrameBytes();
         this.allowance = budget == null ? null : new LinkAllowance(loop, budget, sender, maxQueuedBytes, this);
         this.room = budget == null
                 ? DispatchRoom.UNLIMITED
@@ -101,8 +101,8 @@ final class TcpLink<F> implements Link<F>, NettyLoop.OwnedLink, TcpSender.Listen
                         (delayMs, task) -> loop.executeIfRunning(() -> loop.schedule(delayMs, task)),
                         this::retryDispatch,
                         sender::onDispatch);
-        this.readIdle = new IdleTimer(loop, options.readIdleMs(), this::onReadIdle);
-        this.writeIdle = new IdleTimer(loop, options.writeIdleMs(), this::onWriteIdle);
+        this.readIdle = new IdleTimer(loop, options.idle().readMs(), this::onReadIdle);
+        this.writeIdle = new IdleTimer(loop, options.idle().writeMs(), this::onWriteIdle);
         this.handler = handler.apply(this);
     }
 
@@ -294,11 +294,11 @@ final class TcpLink<F> implements Link<F>, NettyLoop.OwnedLink, TcpSender.Listen
         peer = TcpErrors.text(socket.channel().remoteAddress());
         int maxFrameBytes = handshakeDone
                 ? codec.maxFrameBytes()
-                : Math.min(options.handshakeMaxFrameBytes(), codec.maxFrameBytes());
+                : Math.min(options.handshake().maxFrameBytes(), codec.maxFrameBytes());
         FrameSplitter splitter = new FrameSplitter(socket.alloc(), loop.spareBuffer(), maxFrameBytes);
         receiver = new TcpReceiver<>(codec, handler, splitter, allowance, this::onMalformed);
-        if (options.handshakeTimeoutMs() > 0 && !handshakeDone) {
-            handshakeTimer = loop.schedule(options.handshakeTimeoutMs(), this::onHandshakeTimeout);
+        if (options.handshake().timeoutMs() > 0 && !handshakeDone) {
+            handshakeTimer = loop.schedule(options.handshake().timeoutMs(), this::onHandshakeTimeout);
         }
     }
 
@@ -466,7 +466,8 @@ final class TcpLink<F> implements Link<F>, NettyLoop.OwnedLink, TcpSender.Listen
     private void onHandshakeTimeout() {
         onFault(new CloseReason(
                 Kind.HANDSHAKE_TIMEOUT,
-                "the peer did not finish the handshake within " + options.handshakeTimeoutMs() + " ms" + halfFrame()));
+                "the peer did not finish the handshake within "
+                        + options.handshake().timeoutMs() + " ms" + halfFrame()));
     }
 
     private void onReadIdle() {

@@ -104,7 +104,8 @@ final class TcpSender<F> {
             Listener listener) {
         this.loop = loop;
         this.codec = codec;
-        this.queue = new SendQueue<>(options.lowWaterMarkBytes(), options.highWaterMarkBytes(), budget);
+        this.queue = new SendQueue<>(
+                options.waterMarks().lowBytes(), options.waterMarks().highBytes(), budget);
         this.listener = listener;
         this.share = budget == null ? null : loop.outputShare(flush);
         this.authenticatesPeers = options.secret().isPresent();

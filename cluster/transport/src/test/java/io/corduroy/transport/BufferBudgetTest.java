@@ -10,6 +10,7 @@ import io.corduroy.transport.Link.WriteOutcome;
 import io.corduroy.transport.budget.BufferBudget;
 import io.corduroy.transport.budget.DispatchRoom;
 import io.corduroy.transport.budget.InputBudget;
+import io.corduroy.transport.budget.MemoryPool;
 import io.corduroy.transport.loop.Loops;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -59,7 +60,7 @@ class BufferBudgetTest {
 
     @Test
     void aFrameTakesHalfOfWhatIsFreeAndLargerOnesPassInTurn() {
-        InputBudget budget = new InputBudget(100);
+        InputBudget budget = new InputBudget(100, new MemoryPool(Long.MAX_VALUE));
         List<String> granted = new ArrayList<>();
         InputBudget.Reservation first = budget.reserve(1_000, () -> granted.add("first"));
         InputBudget.Reservation second = budget.reserve(51, () -> granted.add("second"));

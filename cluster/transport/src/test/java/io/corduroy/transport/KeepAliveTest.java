@@ -44,7 +44,7 @@ class KeepAliveTest {
     }
 
     private static Loops start(boolean jdkSockets, boolean atHome) {
-        Loops loops = jdkSockets ? Loops.startForDirectWrites("probed", 1) : Loops.start("probed", 1);
+        Loops loops = jdkSockets ? Loops.startForDirectWrites("probed", 1, () -> {}) : Loops.start("probed", 1);
         loops.setHome(atHome ? loops.next() : null);
         return loops;
     }

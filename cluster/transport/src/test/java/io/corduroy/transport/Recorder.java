@@ -17,7 +17,7 @@ public final class Recorder implements LinkHandler<Note> {
     /** The defaults without timers that a slow machine could set off in the middle of a test. */
     public static final LinkOptions PATIENT = LinkOptions.defaults()
             .withConnectTimeoutMs(60_000)
-            .withHandshake(0, LinkOptions.defaults().handshakeMaxFrameBytes());
+            .withHandshake(0, LinkOptions.defaults().handshake().maxFrameBytes());
 
     public final CompletableFuture<Link<Note>> opened = new CompletableFuture<>();
     public final CompletableFuture<CloseReason> closed = new CompletableFuture<>();

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 /** Order and accounting of what waits to be sent. */
 final class SendQueueTest {
 
-    private final SendQueue<Integer> queue = new SendQueue<>(100, 1_000);
+    private final SendQueue<Integer> queue = new SendQueue<>(100, 1_000, null);
 
     @Test
     void returnsFramesInOrder() {

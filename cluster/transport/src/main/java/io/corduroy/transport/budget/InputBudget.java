@@ -33,12 +33,8 @@ public final class InputBudget {
     private final MemoryPool.Account used;
     private @Nullable Reservation beyondLimit;
 
-    public InputBudget(long limitBytes) {
-        this(limitBytes, new MemoryPool(Long.MAX_VALUE));
-    }
-
     /** It counts in the pool but keeps its limit, because only its own releases wake the frames that wait. */
-    InputBudget(long limitBytes, MemoryPool pool) {
+    public InputBudget(long limitBytes, MemoryPool pool) {
         this.limitBytes = limitBytes;
         used = pool.open(limitBytes);
     }

@@ -268,10 +268,11 @@ final class ChannelLink<F> implements Link<F> {
         opened = true;
         // The socket times the handshake of its first channel.
         setTimer(
-                number == Packet.FIRST_CHANNEL ? 0 : options.handshakeTimeoutMs(),
+                number == Packet.FIRST_CHANNEL ? 0 : options.handshake().timeoutMs(),
                 () -> onFault(new CloseReason(
                         Kind.HANDSHAKE_TIMEOUT,
-                        "the peer did not finish the handshake within " + options.handshakeTimeoutMs() + " ms")));
+                        "the peer did not finish the handshake within "
+                                + options.handshake().timeoutMs() + " ms")));
         output.start(on.socket(), number, on.backlog);
         handler.onOpen();
     }

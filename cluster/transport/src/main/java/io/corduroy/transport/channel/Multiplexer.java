@@ -40,7 +40,7 @@ abstract sealed class Multiplexer<F> implements LinkHandler<Packet<F>> permits C
     private boolean expiryScheduled;
 
     Multiplexer(LinkOptions options) {
-        this.idleIntervalNs = TimeUnit.MILLISECONDS.toNanos(options.writeIdleMs());
+        this.idleIntervalNs = TimeUnit.MILLISECONDS.toNanos(options.idle().writeMs());
     }
 
     final void setSocket(Link<Packet<F>> link) {

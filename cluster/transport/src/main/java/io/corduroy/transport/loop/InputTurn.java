@@ -39,10 +39,6 @@ public final class InputTurn {
     private long busyUntilNs;
     private long bytes;
 
-    InputTurn(Loop loop) {
-        this(loop, null);
-    }
-
     /** @param consumers the allowance that this one yields to */
     InputTurn(Loop loop, @Nullable InputTurn consumers) {
         this.loop = loop;

@@ -43,15 +43,10 @@ public final class Loops implements AutoCloseable {
         return start(name, count, Sockets.best(), () -> {});
     }
 
-    /** Starts loops whose outgoing links support {@link Link#sendNow}. */
-    public static Loops startForDirectWrites(String name, int count) {
-        return startForDirectWrites(name, count, () -> {});
-    }
-
     /**
-     * The same, for an owner that replaces loops after a {@link #failure}.
+     * Starts loops whose outgoing links support {@link Link#sendNow}.
      *
-     * @param onFailure runs on the failed loop, and must not allocate
+     * @param onFailure runs on a loop after its {@link #failure}, and must not allocate
      */
     public static Loops startForDirectWrites(String name, int count, Runnable onFailure) {
         NettyStart.withoutRecorder();

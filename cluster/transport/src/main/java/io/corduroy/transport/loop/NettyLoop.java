@@ -33,7 +33,7 @@ public final class NettyLoop implements Loop {
     private final FrameBatch batch = new FrameBatch();
     private final SpareBuffer spareBuffer = new SpareBuffer();
     private final JdkChannel.ReadBuffer readBuffer = new JdkChannel.ReadBuffer();
-    private final InputTurn consumersTurn = new InputTurn(this);
+    private final InputTurn consumersTurn = new InputTurn(this, null);
     private final InputTurn producersTurn = new InputTurn(this, consumersTurn);
     private final OutputTurn outputTurn = new OutputTurn(this::askForEndOfTurn);
     private boolean endOfTurnAsked;

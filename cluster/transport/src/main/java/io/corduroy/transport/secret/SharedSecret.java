@@ -41,12 +41,11 @@ public final class SharedSecret {
     private final SecretKeySpec key;
     private final Use use;
 
-    /** @param text long and random, because a fake listener can brute-force a short one offline */
-    public SharedSecret(String text) {
-        this(text, Use.REQUIRED);
-    }
-
-    /** Unless the secret is required, the guarded protocol's connector must speak first, and not begin with {@code C}. */
+    /**
+     * Unless the secret is required, the guarded protocol's connector must speak first, and not begin with {@code C}.
+     *
+     * @param text long and random, because a fake listener can brute-force a short one offline
+     */
     public SharedSecret(String text, Use use) {
         this.use = use;
         key = new SecretKeySpec(text.getBytes(StandardCharsets.UTF_8), ALGORITHM);

@@ -40,7 +40,7 @@ final class MultiplexingTest {
     private static final String HELLO_HEX = "00000007" + "0001" + "68656c6c6f";
     private static final String WELCOME_HEX = "00000009" + "0007" + "77656c636f6d65";
 
-    private final Loops here = Loops.startForDirectWrites("here", 1);
+    private final Loops here = Loops.startForDirectWrites("here", 1, () -> {});
     private final Loops there = Loops.start("there", 1);
     private final AtomicLong lastId = new AtomicLong();
     private final AtomicLong nextLoginMs = new AtomicLong();

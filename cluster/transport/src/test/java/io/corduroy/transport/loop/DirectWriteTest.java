@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class DirectWriteTest {
     private final Loops serverLoops = Loops.start("direct-server", 1);
-    private final Loops clientLoops = Loops.startForDirectWrites("direct-client", 1);
+    private final Loops clientLoops = Loops.startForDirectWrites("direct-client", 1, () -> {});
     private final Recorder server = new Recorder();
     private final Recorder client = new Recorder();
 

@@ -16,7 +16,7 @@ class InputTurnTest {
     private static final long FRAME_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
     private final ManualLoop loop = new ManualLoop();
-    private final InputTurn consumers = new InputTurn(loop);
+    private final InputTurn consumers = new InputTurn(loop, null);
     private final InputTurn turn = new InputTurn(loop, consumers);
     private final List<Integer> handled = new ArrayList<>();
 

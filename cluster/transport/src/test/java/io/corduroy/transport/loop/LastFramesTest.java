@@ -116,7 +116,7 @@ class LastFramesTest {
     @ValueSource(booleans = {false, true})
     void aResetDoesNotDiscardTheFramesOfAPausedLink(boolean jdkSockets) throws Exception {
         Pausing handler = new Pausing();
-        try (Loops own = jdkSockets ? Loops.startForDirectWrites("paused", 1) : Loops.start("paused", 1);
+        try (Loops own = jdkSockets ? Loops.startForDirectWrites("paused", 1, () -> {}) : Loops.start("paused", 1);
                 TcpListener listener = transport.listen(
                         own, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), link -> handler)) {
             try (Socket peer = new Socket(InetAddress.getLoopbackAddress(), listener.port())) {

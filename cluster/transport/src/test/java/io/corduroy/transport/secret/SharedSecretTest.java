@@ -30,7 +30,8 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 final class SharedSecretTest {
     private static final LinkOptions OPEN = Recorder.PATIENT;
-    private static final SharedSecret SECRET = new SharedSecret("correct horse battery staple");
+    private static final SharedSecret SECRET =
+            new SharedSecret("correct horse battery staple", SharedSecret.Use.REQUIRED);
     private static final LinkOptions GUARDED = OPEN.withSecret(SECRET);
 
     private final Loops loops = Loops.start("secret", 2);
@@ -61,7 +62,10 @@ final class SharedSecretTest {
 
     @Test
     void acceptsANodeThatKnowsTheSecret() throws Exception {
-        assertThat(connect(GUARDED, OPEN.withSecret(new SharedSecret("correct horse battery staple")))
+        assertThat(connect(
+                                GUARDED,
+                                OPEN.withSecret(
+                                        new SharedSecret("correct horse battery staple", SharedSecret.Use.REQUIRED)))
                         .next()
                         .text())
                 .isEqualTo("hello");
@@ -74,7 +78,9 @@ final class SharedSecretTest {
 
         assertThat(connect(GUARDED.withTls(tls), GUARDED.withTls(tls)).next().text())
                 .isEqualTo("hello");
-        assertThat(connect(GUARDED.withTls(tls), OPEN.withTls(tls).withSecret(new SharedSecret("different")))
+        assertThat(connect(
+                                GUARDED.withTls(tls),
+                                OPEN.withTls(tls).withSecret(new SharedSecret("different", SharedSecret.Use.REQUIRED)))
                         .reason()
                         .kind())
                 .isEqualTo(Kind.UNAUTHENTICATED);
@@ -82,8 +88,8 @@ final class SharedSecretTest {
 
     @Test
     void refusesAPeerWithAnotherSecret() throws Exception {
-        CloseReason reason =
-                connect(GUARDED, OPEN.withSecret(new SharedSecret("different"))).reason();
+        CloseReason reason = connect(GUARDED, OPEN.withSecret(new SharedSecret("different", SharedSecret.Use.REQUIRED)))
+                .reason();
 
         assertThat(reason.kind()).isEqualTo(Kind.UNAUTHENTICATED);
         assertThat(reason.text()).contains("shared secret");

@@ -39,7 +39,7 @@ public final class OpenWireListener implements ListenerService {
         Gateway gateway = Gateway.of(context, protocol());
         LinkOptions options = context.linkOptions()
                 .withHandshake(0, LOGIN_FRAME_BYTES)
-                .withIdle(context.linkOptions().handshakeTimeoutMs(), idleTimeoutMs(gateway) / 3);
+                .withIdle(context.linkOptions().handshake().timeoutMs(), idleTimeoutMs(gateway) / 3);
         return new PortProtocol<>(
                 new TcpTransport<>(new OpenWireCodec(maxFrameBytes(gateway)), options),
                 context.buffers(),
