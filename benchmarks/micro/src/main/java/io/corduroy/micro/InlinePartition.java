@@ -1,11 +1,12 @@
 package io.corduroy.micro;
 
 import io.corduroy.broker.BrokerConfig;
-import io.corduroy.broker.ClientInfo;
-import io.corduroy.broker.LogName;
 import io.corduroy.broker.PartitionEngine;
 import io.corduroy.broker.PartitionMessage;
 import io.corduroy.broker.PartitionShell;
+import io.corduroy.broker.access.Subject;
+import io.corduroy.broker.port.ClientIdentity;
+import io.corduroy.broker.port.LogKind;
 import io.corduroy.log.CheckpointTask;
 import io.corduroy.log.FlushTask;
 import io.corduroy.log.LogConfig;
@@ -17,10 +18,12 @@ import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.value.ClientInstanceId;
+import io.corduroy.protocol.value.ProtocolVersion;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /** Runs a partition with one client on the calling thread, on a {@link VoidStorage}. */
@@ -48,7 +51,9 @@ final class InlinePartition implements PartitionShell {
             throw new UncheckedIOException(e);
         }
         settle();
-        engine.onConnected(CLIENT, ClientInfo.of(true, "", ""));
+        engine.onConnected(
+                CLIENT,
+                new ClientIdentity(true, "", "", false, ProtocolVersion.NEWEST, new Subject("", Set.of(), false)));
     }
 
     /** Submits a command without running the resulting tasks. */
@@ -79,7 +84,7 @@ final class InlinePartition implements PartitionShell {
     }
 
     @Override
-    public void submitFlush(LogName name, FlushTask task) {
+    public void submitFlush(LogKind name, FlushTask task) {
         tasks.add(() -> {
             try {
                 engine.onFlushed(name, task.run(), nowMs);
@@ -90,7 +95,7 @@ final class InlinePartition implements PartitionShell {
     }
 
     @Override
-    public void submitRead(LogName name, ReadTask task) {
+    public void submitRead(LogKind name, ReadTask task) {
         throw new IllegalStateException("all batches should be in the tail cache, but " + name + " is read");
     }
 
@@ -100,7 +105,7 @@ final class InlinePartition implements PartitionShell {
     }
 
     @Override
-    public void submitMaintenance(LogName name, MaintenanceTask task) {
+    public void submitMaintenance(LogKind name, MaintenanceTask task) {
         tasks.add(() -> engine.onMaintained(name, task.run()));
     }
 

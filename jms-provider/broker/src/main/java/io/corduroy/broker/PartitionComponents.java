@@ -43,7 +43,6 @@ import io.corduroy.broker.journal.PartitionContext;
 import io.corduroy.broker.kafka.KafkaTransactions;
 import io.corduroy.broker.lane.LaneMemory;
 import io.corduroy.broker.port.LeaderTask;
-import io.corduroy.broker.port.PartitionEffects;
 import io.corduroy.broker.port.PartitionLogs;
 import io.corduroy.broker.replay.ReplayService;
 import io.corduroy.broker.send.SendHandler;
@@ -122,14 +121,13 @@ final class PartitionComponents {
             boolean replicated) {
         PartitionLog log = logs.durable();
         tasks = new IncrementalTasks(config.tuning());
-        PartitionEffects effects = new ShellEffects(partition, shell);
         LaneMemory lanes =
                 new LaneMemory(config.laneMemoryBytes(), config.entriesPerChunk(), config.tuning(), log::read);
         state = new PartitionState(new LogLiveness(log), new LogLiveness(logs.transientLog()), lanes);
         state.readTransientFrom(logs.transientLog().reader()::peek);
         state.deletedSources().watch(() -> firstPositionOf(log), () -> firstPositionOf(logs.transientLog()));
-        journal = new Journal(log, logs.transientLog(), state, config, replication, effects);
-        PartitionContext context = new PartitionContext(partition, config, state, journal, effects);
+        journal = new Journal(log, logs.transientLog(), state, config, replication, shell);
+        PartitionContext context = new PartitionContext(partition, config, state, journal, shell);
         heldBack = new DeferredCommands(log, logs.transientLog(), state, journal, config.maxPendingBytes());
         heldBack.resize(config.memoryBytes());
         slices = new WorkScheduler(
@@ -138,24 +136,21 @@ final class PartitionComponents {
         dispatcher = new Dispatcher(port, config.memoryBytes());
         awaited = new AwaitedClients(state, journal, dispatcher);
         oldest = new OldestMessages(state, port, dispatcher);
-        DestinationPlacement placement = new DestinationPlacement(partition, effects);
-        LayoutFence fence = new LayoutFence(state, journal, placement, effects);
+        DestinationPlacement placement = new DestinationPlacement(partition, shell);
+        LayoutFence fence = new LayoutFence(state, journal, placement, shell);
         DestinationDeleter deletions = new DestinationDeleter(state, journal, dispatcher, fence);
         OutboxMover outboxes = new OutboxMover(context, placement, deletions);
-        BoundQueueDepths depths = new BoundQueueDepths(state, journal, outboxes, effects);
+        BoundQueueDepths depths = new BoundQueueDepths(state, journal, outboxes, shell);
 
         WildcardTopics wildcards = new WildcardTopics(partition, state, journal);
         wildcardCopies = new WildcardReplication(
-                partition,
-                state,
-                journal,
-                effects,
+                context,
                 (to, version, copy) -> shell.toPartition(to, new PartitionMessage.Wildcard(partition, version, copy)));
         DeadLetterCopies copies = new DeadLetterCopies(logs, state, journal, dispatcher, outboxes);
         DeadLetterRouter removals = new DeadLetterRouter(state, journal, placement, outboxes, copies);
         redelivery = new RedeliveryHandler(state, journal, removals, dispatcher, config.memoryBytes());
-        InDoubtTransactions inDoubt = new InDoubtTransactions(state, journal, effects, dispatcher);
-        TransactionCoordinator coordinator = new TransactionCoordinator(state.preparations(), journal, effects);
+        InDoubtTransactions inDoubt = new InDoubtTransactions(context, dispatcher);
+        TransactionCoordinator coordinator = new TransactionCoordinator(context);
         transactions = new TransactionHandler(context, inDoubt, coordinator, redelivery);
         clients = new AttachedClients(context, awaited, slices);
         RelayMigration relays = new RelayMigration(context, placement);
@@ -163,18 +158,12 @@ final class PartitionComponents {
         IdleSweep idle = new IdleSweep(context, clients, deletions, moves);
         XABranches branches = new XABranches(context, clients, transactions, inDoubt, coordinator);
         outcomes = new OutcomeResolver(context, clients, transactions, inDoubt, coordinator);
-        limits = new RequestLimits(partition, config, state, journal, clients);
+        limits = new RequestLimits(context, clients);
         SelectorSweep selectors = new SelectorSweep(state, journal, port, dispatcher);
         AdmissionControl quotas = new AdmissionControl(state, journal, depths, selectors::unsweptCount);
         sends = new SendHandler(context, deletions, placement, quotas, transactions, clients, limits.memory);
         VirtualTopics virtualTopics = new VirtualTopics(state, journal, outboxes, depths, selectors::sweptBelow);
-        ExpiryScanner expiry = new ExpiryScanner(
-                state,
-                journal,
-                dispatcher,
-                removals,
-                selectors,
-                () -> context.shell().servingSinceMs() != Long.MAX_VALUE);
+        ExpiryScanner expiry = new ExpiryScanner(context, dispatcher, removals, selectors);
         port.use(expiry);
         deliveries = new SettlementHandler(state, journal, dispatcher, transactions, redelivery, clients);
         EarlyDiscards earlyDiscards = new EarlyDiscards(partition, state);
@@ -205,7 +194,7 @@ final class PartitionComponents {
         deletedTopics = new DeletedTopics(
                 state,
                 placement,
-                effects::hashModulus,
+                shell::hashModulus,
                 (to, notice) -> shell.toPartition(to, new PartitionMessage.Topics(partition, notice)));
         groups = new GroupCoordinator(context, placement, deletedTopics, replication::mayDispatch);
         kafka = new KafkaTransactions(
@@ -243,9 +232,9 @@ final class PartitionComponents {
                 frameRules);
         clients.use(new SessionCleanup(sends, transactions, inDoubt, deliveries));
         flushes = new FlushScheduler(
-                logs, journal, effects, replicated, replicated && config.durability() == Durability.FSYNCED);
+                logs, journal, shell, replicated, replicated && config.durability() == Durability.FSYNCED);
         maintenance = new LogMaintenance(context, logs, replication, earlyDiscards);
-        followerApplier = new FollowerApplier(log, state, replication, maintenance, effects);
+        followerApplier = new FollowerApplier(log, state, replication, maintenance, shell);
         leaderTasks = List.of(
                 deliveries.receipts,
                 outcomes,

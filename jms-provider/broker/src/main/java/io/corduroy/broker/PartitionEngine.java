@@ -6,6 +6,9 @@ import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.command.DeferredCommands;
 import io.corduroy.broker.connection.AttachedClients;
 import io.corduroy.broker.journal.Journal;
+import io.corduroy.broker.port.ClientIdentity;
+import io.corduroy.broker.port.LogKind;
+import io.corduroy.broker.port.MessageLog;
 import io.corduroy.broker.port.PartitionLogs;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.client.ClientState;
@@ -133,7 +136,7 @@ public final class PartitionEngine {
 
     private void requireKafkaDecoder() throws IOException {
         if (state.batches().hasHadKafkaBatches() && shell.kafkaDecoder().isEmpty()) {
-            throw ShellEffects.missingKafkaDecoder(partition);
+            throw MessageLog.missingKafkaDecoder(partition);
         }
     }
 
@@ -238,8 +241,8 @@ public final class PartitionEngine {
     }
 
     /** Registers a client's link, replacing any earlier link of the same instance. */
-    public void onConnected(ClientInstanceId client, ClientInfo info) {
-        clients.onConnected(client, info.identity());
+    public void onConnected(ClientInstanceId client, ClientIdentity info) {
+        clients.onConnected(client, info);
     }
 
     /** Handles a client command. Payloads need to be valid only during the call. */
@@ -419,13 +422,13 @@ public final class PartitionEngine {
     // Tasks
 
     /** Applies the records that a flush made durable, and sends their responses. */
-    public void onFlushed(LogName name, FlushTask.Result result, long wallClockMs) {
+    public void onFlushed(LogKind name, FlushTask.Result result, long wallClockMs) {
         journal.setNow(wallClockMs);
         if (failure != null) {
             return;
         }
-        logs.of(name.kind()).onFlushed(result);
-        if (name == LogName.DURABLE && !following) {
+        logs.of(name).onFlushed(result);
+        if (name == LogKind.DURABLE && !following) {
             parts.tables.onFlushed(result.fsynced());
             parts.flushes.onFlushed();
             journal.applyCommitted();
@@ -448,9 +451,9 @@ public final class PartitionEngine {
     }
 
     /** A flush failed: the partition stops, unless it was the transient log's and the disk was merely full. */
-    public void onFlushFailed(LogName name, IOException cause) {
-        logs.of(name.kind()).onFlushFailed(cause);
-        if (logs.of(name.kind()).isFailed()) {
+    public void onFlushFailed(LogKind name, IOException cause) {
+        logs.of(name).onFlushFailed(cause);
+        if (logs.of(name).isFailed()) {
             fail(cause);
         }
     }
@@ -465,8 +468,8 @@ public final class PartitionEngine {
     }
 
     /** Notifies every possible requester of a read, in every role: metrics read on followers too. */
-    public void onRead(LogName name, ReadTask.Result result) {
-        logs.of(name.kind()).reader().onRead(result);
+    public void onRead(LogKind name, ReadTask.Result result) {
+        logs.of(name).reader().onRead(result);
         if (result.task().transfers()) {
             parts.streams.onTransferred(result.task());
             return;
@@ -475,8 +478,8 @@ public final class PartitionEngine {
     }
 
     /** Stops the partition after a failed read, because confirmed data is unavailable. A failed decoding affects only its readers. */
-    public void onReadFailed(LogName name, ReadTask task, IOException cause) {
-        logs.of(name.kind()).reader().onReadFailed(task);
+    public void onReadFailed(LogKind name, ReadTask task, IOException cause) {
+        logs.of(name).reader().onReadFailed(task);
         if (task.decodes()) {
             parts.undecodable.add(task, cause, parts.journal.nowMs());
         } else {
@@ -494,8 +497,8 @@ public final class PartitionEngine {
     }
 
     /** Maintenance has ended. */
-    public void onMaintained(LogName name, MaintenanceTask.Result result) {
-        logs.of(name.kind()).onMaintained(result);
+    public void onMaintained(LogKind name, MaintenanceTask.Result result) {
+        logs.of(name).onMaintained(result);
         maintenance.runSoon();
     }
 

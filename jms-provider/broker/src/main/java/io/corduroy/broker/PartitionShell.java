@@ -1,157 +1,57 @@
 package io.corduroy.broker;
 
-import io.corduroy.broker.port.Forwarder;
+import io.corduroy.broker.port.PartitionEffects;
 import io.corduroy.broker.record.ClusterLevel;
-import io.corduroy.log.CheckpointTask;
-import io.corduroy.log.FlushTask;
-import io.corduroy.log.MaintenanceTask;
-import io.corduroy.log.ReadTask;
-import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.admin.AdminColumn;
-import io.corduroy.protocol.frame.ServerFrame;
-import io.corduroy.protocol.message.KafkaBatchDecoder;
-import io.corduroy.protocol.value.ClientInstanceId;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
+import io.corduroy.broker.state.transaction.TransactionName;
 
 /**
  * The side effects of a partition. The server runs tasks on threads, and the simulator queues them as events. Both
  * report the result through the {@link PartitionEngine} method named here, on the partition's thread and never from
  * within the call.
  */
-public interface PartitionShell {
-    /** Runs a flush: {@link PartitionEngine#onFlushed} or {@link PartitionEngine#onFlushFailed}. One per log at a time. */
-    void submitFlush(LogName log, FlushTask task);
-
-    /** Runs a read: {@link PartitionEngine#onRead} or {@link PartitionEngine#onReadFailed}. */
-    void submitRead(LogName log, ReadTask task);
-
-    /** Writes a checkpoint in the background: {@link PartitionEngine#onCheckpointed}. */
-    void submitCheckpoint(CheckpointTask task);
-
-    /** Runs maintenance in the background: {@link PartitionEngine#onMaintained}. */
-    void submitMaintenance(LogName log, MaintenanceTask task);
-
-    /** Sends a frame to a connected client. Payloads are shared with the log and stay valid. */
-    void send(ClientInstanceId client, ServerFrame frame);
-
+public interface PartitionShell extends PartitionEffects {
     /**
      * Sends a message to another partition's leader, which gets it in {@link PartitionEngine#onPartitionMessage}.
      * Messages may be lost, delayed and repeated.
      */
     void toPartition(int partition, PartitionMessage message);
 
-    /** The partition that a destination is placed on; never changes. */
-    int partitionOf(DestinationName destination);
-
-    /** When the node finished starting, so that clients could reconnect; {@link Long#MAX_VALUE} until then. */
-    default long servingSinceMs() {
-        return Long.MIN_VALUE;
-    }
-
-    /**
-     * The present time on a clock that is never set, and whose zero is at least a day ago. Every time in this interface is on
-     * that clock. The default suits a wall clock that is simulated and never set.
-     */
-    default long monotonicMs(long wallClockMs) {
-        return wallClockMs;
-    }
-
-    /** Whether any log on this node's disk is out of space. Every partition then frees what it can. */
-    default boolean isOutOfSpace() {
-        return false;
-    }
-
-    /** Whether little of this node's disk is free. Every partition then deletes its dead segments without delay. */
-    default boolean isSpaceScarce() {
-        return false;
-    }
-
-    /** The cells of {@code node.stat} that only the shell can measure. */
-    default Map<AdminColumn, String> busyTimes() {
-        return Map.of();
-    }
-
-    /** How far a mirror may be behind and still have the log kept for it; 0 while the disk is full. */
-    default long mirrorKeepBytes() {
-        return 0;
-    }
-
-    /** The number of active partitions: those that clients see and that may hold destinations. It only grows. */
-    default int partitionCount() {
-        return 1;
-    }
-
-    /** The original partition count, by which names are hashed; never changes. */
-    default int hashModulus() {
-        return partitionCount();
-    }
-
-    /** The number of partitions, including added ones that are not active yet. */
-    default int createdPartitionCount() {
-        return partitionCount();
-    }
-
-    /** Carries messages to other partitions; empty if this shell cannot. */
-    default Optional<Forwarder> forwarder() {
-        return Optional.empty();
-    }
-
-    /** Decodes stored Kafka batches; empty if this shell cannot. Called only once the log has had some. */
-    default Optional<KafkaBatchDecoder> kafkaDecoder() {
-        return Optional.empty();
-    }
-
     /** The cluster level of a partition without replicas; see {@link ReplicationStatus#level} for the others. */
     default int standaloneLevel() {
         return ClusterLevel.NEWEST;
     }
 
-    /** Whether the client's link takes deliveries now; if not, {@link PartitionEngine#onWritable} follows. */
-    boolean isWritable(ClientInstanceId client);
-
-    /** Whether there is memory for a message or a chunk. If not, the link is reported as writable when it is time to ask again. */
-    default boolean hasRoomFor(ClientInstanceId client, int bytes, boolean chunk) {
-        return true;
-    }
-
     /** Calls {@link PartitionEngine#onTimer} at that time or soon after; an earlier time asked for replaces it. */
     void wakeAt(long timeMs);
 
-    /** Requests another {@link PartitionEngine#onTurnEnd} after the pending events. */
-    void continueSoon();
-
     /** Stops or resumes reading from clients: the disk is behind. */
     void pauseCommands(boolean paused);
-
-    /** Stops or resumes reading from one client, which writes too fast or has work in slices. Commands that still arrive are queued. */
-    default void pauseCommands(ClientInstanceId client, boolean paused) {}
 
     /** How many messages are acknowledged, returned or claimed before other clients have their turn. */
     default int messagesPerSlice() {
         return 2_048;
     }
 
-    /**
-     * Writes a consistent online backup of this node's partitions into a new directory.
-     *
-     * @param label name of the directory
-     * @param outcome notified of completion or failure
-     */
-    default void backUp(String label, BackupOutcome outcome) {
-        outcome.failed("this node has no disk to write a backup to");
-    }
-
-    /** Receives the result of a backup. */
-    interface BackupOutcome {
-        /** Reports the backup's location and each partition's end position, partition 1 first. */
-        void done(String location, List<Long> endPositions);
-
-        /** Reports a failure, in words for an operator. */
-        void failed(String why);
-    }
-
     /** Reports that a disk failure has stopped the partition until the process restarts. */
     void failed(Throwable why);
+
+    @Override
+    default void askOutcome(int from, int to, TransactionName transaction) {
+        toPartition(to, new PartitionMessage.AskOutcome(from, transaction));
+    }
+
+    @Override
+    default void tellOutcome(int from, int to, TransactionName transaction, boolean committed) {
+        toPartition(to, new PartitionMessage.TellOutcome(from, transaction, committed));
+    }
+
+    @Override
+    default void confirmOutcome(int from, int to, TransactionName transaction) {
+        toPartition(to, new PartitionMessage.ConfirmOutcome(from, transaction));
+    }
+
+    @Override
+    default void sendPolicy(int from, int to, long version, String text) {
+        toPartition(to, new PartitionMessage.Policy(from, version, text));
+    }
 }

@@ -4,6 +4,7 @@ import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.command.CommandSizes;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.port.LeaderTask;
+import io.corduroy.broker.port.LogKind;
 import io.corduroy.log.LogFullException;
 import io.corduroy.log.PartitionLog;
 import io.corduroy.log.ReadTask;
@@ -55,15 +56,15 @@ final class TurnRunner implements LeaderTask.Conditions {
         }
     }
 
-    void onRead(LogName name, ReadTask.Result result) {
+    void onRead(LogKind name, ReadTask.Result result) {
         parts.followerApplier.onRead(result.task().position());
-        parts.maintenance.onRead(name.kind(), result);
-        parts.dispatcher.onRead(name == LogName.TRANSIENT, result.task().position());
+        parts.maintenance.onRead(name, result);
+        parts.dispatcher.onRead(name == LogKind.TRANSIENT, result.task().position());
     }
 
     private void endFailedDecodings() {
         if (parts.undecodable.nextDueMs() <= journal.nowMs()) {
-            parts.undecodable.run(journal.nowMs(), result -> onRead(LogName.DURABLE, result));
+            parts.undecodable.run(journal.nowMs(), result -> onRead(LogKind.DURABLE, result));
         }
     }
 

@@ -2,6 +2,7 @@ package io.corduroy.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.broker.lane.LaneMemory;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.StateReader;
 import io.corduroy.broker.state.StateSnapshot;
@@ -136,7 +137,7 @@ class CheckpointTest {
         client.done(client.commit(1, 1, 1));
         client.closeSession(1);
 
-        PartitionState restored = new PartitionState(NONE, NONE);
+        PartitionState restored = new PartitionState(NONE, NONE, LaneMemory.unlimited());
         snapshot.writeTo(new StateReader(restored)::accept);
         assertThat(restored.stateHash())
                 .isEqualTo(before)

@@ -189,7 +189,7 @@ class ClusterLevelTest {
                         return Optional.empty();
                     }
                 },
-                new ShellEffects(1, partition));
+                partition);
 
         assertThatThrownBy(() -> journal.append(journal.write.destinationReplaced(1, TestClient.ORDERS, Map.of())))
                 .hasMessageContaining("requires cluster level 2");

@@ -3,6 +3,7 @@ package io.corduroy.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.broker.access.Subject;
+import io.corduroy.broker.port.ClientIdentity;
 import io.corduroy.broker.send.SenderCheck;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.message.MessageEncoder;
@@ -14,11 +15,12 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class SenderCheckTest {
-    private static final ClientInfo ALICE = ClientInfo.of(true, "", "alice");
-    private static final ClientInfo NONE = requiringUserId("");
+    private static final ClientIdentity ALICE =
+            new ClientIdentity(true, "", "alice", false, ProtocolVersion.NEWEST, new Subject("alice", Set.of(), false));
+    private static final ClientIdentity NONE = requiringUserId("");
 
-    private static ClientInfo requiringUserId(String user) {
-        return new ClientInfo(true, "", user, true, ProtocolVersion.NEWEST, new Subject(user, Set.of(), false));
+    private static ClientIdentity requiringUserId(String user) {
+        return new ClientIdentity(true, "", user, true, ProtocolVersion.NEWEST, new Subject(user, Set.of(), false));
     }
 
     private static ByteBuffer from(String user) {
@@ -34,38 +36,36 @@ class SenderCheckTest {
 
     @Test
     void takesAMessageInTheNameOfItsSender() {
-        assertThat(SenderCheck.validationError(ALICE.identity(), from("alice"))).isNull();
+        assertThat(SenderCheck.validationError(ALICE, from("alice"))).isNull();
     }
 
     @Test
     void acceptsAMessageWithoutAUser() {
-        assertThat(SenderCheck.validationError(ALICE.identity(), withoutUser())).isNull();
-        assertThat(SenderCheck.validationError(NONE.identity(), withoutUser())).isNull();
+        assertThat(SenderCheck.validationError(ALICE, withoutUser())).isNull();
+        assertThat(SenderCheck.validationError(NONE, withoutUser())).isNull();
     }
 
     @Test
     void refusesAMessageInTheNameOfAnotherUser() {
-        assertThat(SenderCheck.validationError(ALICE.identity(), from("bob"))).contains("\"bob\"", "\"alice\"");
-        assertThat(SenderCheck.validationError(ALICE.identity(), from(""))).isNotNull();
-        assertThat(SenderCheck.validationError(NONE.identity(), from("alice"))).contains("not authenticated");
-        assertThat(SenderCheck.validationError(NONE.identity(), from(""))).contains("not authenticated");
+        assertThat(SenderCheck.validationError(ALICE, from("bob"))).contains("\"bob\"", "\"alice\"");
+        assertThat(SenderCheck.validationError(ALICE, from(""))).isNotNull();
+        assertThat(SenderCheck.validationError(NONE, from("alice"))).contains("not authenticated");
+        assertThat(SenderCheck.validationError(NONE, from(""))).contains("not authenticated");
     }
 
     @Test
     void refusesANameThatIsNoText() {
         ByteBuffer message = MessageEncoder.encode(new MessageFields().property("JMSXUserID", null));
 
-        assertThat(SenderCheck.validationError(ALICE.identity(), message)).isNotNull();
+        assertThat(SenderCheck.validationError(ALICE, message)).isNotNull();
     }
 
     @Test
     void refusesAMessageWithoutAUserIfOneIsRequired() {
-        ClientInfo strict = requiringUserId("alice");
+        ClientIdentity strict = requiringUserId("alice");
 
-        assertThat(SenderCheck.validationError(strict.identity(), withoutUser()))
-                .contains("login.populate-user-id");
-        assertThat(SenderCheck.validationError(strict.identity(), from("alice")))
-                .isNull();
+        assertThat(SenderCheck.validationError(strict, withoutUser())).contains("login.populate-user-id");
+        assertThat(SenderCheck.validationError(strict, from("alice"))).isNull();
     }
 
     private static ServerFrame send(TestPartition partition, TestClient client, String user) {
@@ -107,6 +107,6 @@ class SenderCheckTest {
     void leavesWhatCannotBeReadToItsConsumers() {
         ByteBuffer noMessage = ByteBuffer.wrap(new byte[] {(byte) 0x40, 0x7f});
 
-        assertThat(SenderCheck.validationError(ALICE.identity(), noMessage)).isNull();
+        assertThat(SenderCheck.validationError(ALICE, noMessage)).isNull();
     }
 }

@@ -9,6 +9,7 @@ import io.corduroy.broker.state.StateSnapshot;
 import io.corduroy.broker.state.destination.Subscription;
 import io.corduroy.broker.state.message.LiveRecordCounter;
 import io.corduroy.broker.state.transaction.Transaction;
+import io.corduroy.broker.tuning.Tuning;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.value.BranchId;
 import io.corduroy.protocol.value.LaneRange;
@@ -65,7 +66,7 @@ class StreamedCheckpointTest {
         StateSnapshot snapshot = partition.engine.state().snapshot();
         client.closeConsumer(1, List.of());
         client.rows("message.purge", Map.of("name", "orders"));
-        PartitionState read = new PartitionState(UNCOUNTED, UNCOUNTED);
+        PartitionState read = new PartitionState(UNCOUNTED, UNCOUNTED, LaneMemory.unlimited());
         snapshot.writeTo(new StateReader(read)::accept);
 
         assertThat(partition.engine.state().stateHash()).isNotEqualTo(hash);
@@ -118,7 +119,8 @@ class StreamedCheckpointTest {
         PartitionState state = new PartitionState(
                 UNCOUNTED,
                 UNCOUNTED,
-                new LaneMemory(1 << 20, 4, place -> pages.slice((int) place.offset(), place.lengthBytes())));
+                new LaneMemory(
+                        1 << 20, 4, Tuning.DEFAULTS, place -> pages.slice((int) place.offset(), place.lengthBytes())));
 
         StateReader reader = new StateReader(state);
         reader.accept(file.position(file.position() + pages.remaining()));

@@ -2,9 +2,12 @@ package io.corduroy.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.broker.access.Subject;
 import io.corduroy.broker.journal.LingerPolicy;
 import io.corduroy.broker.lane.LaneMemory;
+import io.corduroy.broker.port.ClientIdentity;
 import io.corduroy.broker.port.Forwarder;
+import io.corduroy.broker.port.LogKind;
 import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.broker.record.RecordWriter;
 import io.corduroy.broker.state.PartitionState;
@@ -29,6 +32,7 @@ import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.message.KafkaBatchDecoder;
 import io.corduroy.protocol.value.ClientInstanceId;
 import io.corduroy.protocol.value.LaneRange;
+import io.corduroy.protocol.value.ProtocolVersion;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -357,7 +361,10 @@ final class TestPartition implements PartitionShell {
 
     TestClient connect(TestClient client) {
         clients.put(client.id, client);
-        engine.onConnected(client.id, ClientInfo.of(client.resumable, client.clientId, client.user));
+        Subject subject = new Subject(client.user, Set.of(), false);
+        ClientIdentity identity = new ClientIdentity(
+                client.resumable, client.clientId, client.user, false, ProtocolVersion.NEWEST, subject);
+        engine.onConnected(client.id, identity);
         return client;
     }
 
@@ -457,7 +464,7 @@ final class TestPartition implements PartitionShell {
     }
 
     @Override
-    public void submitFlush(LogName name, FlushTask task) {
+    public void submitFlush(LogKind name, FlushTask task) {
         tasks.add(() -> {
             FlushTask.Result result;
             try {
@@ -476,7 +483,7 @@ final class TestPartition implements PartitionShell {
     }
 
     @Override
-    public void submitRead(LogName name, ReadTask task) {
+    public void submitRead(LogKind name, ReadTask task) {
         beforeRead.run();
         reads++;
         tasks.add(() -> {
@@ -502,7 +509,7 @@ final class TestPartition implements PartitionShell {
     }
 
     @Override
-    public void submitMaintenance(LogName name, MaintenanceTask task) {
+    public void submitMaintenance(LogKind name, MaintenanceTask task) {
         (holdsMaintenance ? heldMaintenance : tasks).add(() -> engine.onMaintained(name, task.run()));
     }
 

@@ -11,6 +11,7 @@ import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.Frame;
 import io.corduroy.protocol.value.ClientInstanceId;
 import io.corduroy.protocol.value.ProtocolVersion;
+import io.corduroy.server.heap.Heap;
 import io.corduroy.server.link.ClientAcceptor;
 import io.corduroy.server.link.LinkContext;
 import io.corduroy.server.login.Authenticator;
@@ -82,7 +83,8 @@ class AbandonedLoginTest {
                         100,
                         0,
                         false),
-                4);
+                4,
+                Heap.ofProcess());
     }
 
     private static final class WrongPassword implements LinkHandler<Frame> {

@@ -91,7 +91,9 @@ final class HostedClient extends EngineHost {
         HostedClient client = new HostedClient(
                 config,
                 loop,
-                node.userLinks().dialerFor(socket, node.userLinks().clientOf(socket, "openwire", user, password)),
+                node.userLinks()
+                        .dialerFor(
+                                socket, node.userLinks().clientOf(socket, "openwire", user, password), handler -> {}),
                 new CopyOnWriteArrayList<>());
         client.<Nothing>call(done -> client.engine.open(client.nowMs(), done));
         loop.execute(() -> client.run(() -> {

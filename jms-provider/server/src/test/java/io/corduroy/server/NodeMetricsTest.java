@@ -116,7 +116,8 @@ class NodeMetricsTest {
         node.metrics().sample();
 
         assertThat(node.metrics().latest().orElseThrow().partitions().get(0).destinations())
-                .extracting(each -> each.name() + " " + each.messages() + " " + each.sent())
+                .extracting(each -> each.name() + " " + each.messages() + " "
+                        + each.traffic().sent())
                 .containsExactly("queue555 5 5", "others 603 600");
     }
 

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  */
 public record AccessPolicy(long version, boolean enforced, List<Entry> entries, LoginTable logins) {
     /** The policy before the first change. */
-    public static final AccessPolicy NONE = new AccessPolicy(0, false, List.of());
+    public static final AccessPolicy NONE = new AccessPolicy(0, false, List.of(), LoginTable.NONE);
 
     /** Maximum length of the stored text. */
     public static final int MAX_BYTES = 256 << 10;
@@ -39,11 +39,6 @@ public record AccessPolicy(long version, boolean enforced, List<Entry> entries, 
     /** Sorts the entries and drops duplicates. */
     public AccessPolicy {
         entries = RuleTable.of(entries);
-    }
-
-    /** Without logins. */
-    public AccessPolicy(long version, boolean enforced, List<Entry> entries) {
-        this(version, enforced, entries, LoginTable.NONE);
     }
 
     /**

@@ -92,7 +92,7 @@ public final class PolicyReplication implements LeaderTask {
         if (version > newest().version()) {
             append(AccessPolicy.parse(version, text), text);
         }
-        journal.whenApplied(() -> shell.sendPolicy(from, applied().version(), ""));
+        journal.whenApplied(() -> shell.sendPolicy(partition, from, applied().version(), ""));
     }
 
     /** Offers the policy to the partitions that lack it, and responds to completed changes. */
@@ -106,7 +106,7 @@ public final class PolicyReplication implements LeaderTask {
             offeredPartitionCount = partitionCount;
             offeredVersion = policy.version();
             List<Integer> behind = behind(policy);
-            behind.forEach(other -> shell.sendPolicy(other, policy.version(), policy.text()));
+            behind.forEach(other -> shell.sendPolicy(partition, other, policy.version(), policy.text()));
             retryMs = behind.isEmpty() ? Long.MAX_VALUE : journal.nowMs() + RETRY_MS;
         }
         if (!changes.isEmpty()) {

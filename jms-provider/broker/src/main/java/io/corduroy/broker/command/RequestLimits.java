@@ -3,8 +3,8 @@ package io.corduroy.broker.command;
 import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.connection.AttachedClients;
 import io.corduroy.broker.journal.Journal;
+import io.corduroy.broker.journal.PartitionContext;
 import io.corduroy.broker.limit.MemoryLimits;
-import io.corduroy.broker.port.PartitionSettings;
 import io.corduroy.broker.state.HeapFootprint;
 import io.corduroy.broker.state.HeapFootprint.Usage;
 import io.corduroy.broker.state.PartitionState;
@@ -41,14 +41,14 @@ public final class RequestLimits {
     private int subscriptionsThisTurn;
     private int unappliedSubscriptions;
 
-    public RequestLimits(
-            int partition, PartitionSettings config, PartitionState state, Journal journal, AttachedClients clients) {
-        this.autoCreate = config.autoCreate();
-        this.state = state;
-        this.journal = journal;
+    public RequestLimits(PartitionContext context, AttachedClients clients) {
+        this.autoCreate = context.config().autoCreate();
+        this.state = context.state();
+        this.journal = context.journal();
         this.clients = clients;
-        this.ranges = new RangeLimit(state, config.memoryBytes());
-        this.memory = new MemoryLimits(partition, config.memoryBytes(), state, this::sessions, journal::nowMs);
+        this.ranges = new RangeLimit(state, context.config().memoryBytes());
+        this.memory = new MemoryLimits(
+                context.partition(), context.config().memoryBytes(), state, this::sessions, journal::nowMs);
     }
 
     /** Returns why a command is refused, or null after charging it. */

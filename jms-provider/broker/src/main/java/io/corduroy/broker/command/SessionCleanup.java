@@ -12,23 +12,9 @@ import io.corduroy.protocol.value.ClientInstanceId;
 import java.util.List;
 
 /** Releases a session's resources when it closes or its client is gone. */
-public final class SessionCleanup implements AttachedClients.Sessions {
-    private final SendHandler sends;
-    private final TransactionHandler transactions;
-    private final InDoubtTransactions inDoubt;
-    private final SettlementHandler deliveries;
-
-    public SessionCleanup(
-            SendHandler sends,
-            TransactionHandler transactions,
-            InDoubtTransactions inDoubt,
-            SettlementHandler deliveries) {
-        this.sends = sends;
-        this.transactions = transactions;
-        this.inDoubt = inDoubt;
-        this.deliveries = deliveries;
-    }
-
+public record SessionCleanup(
+        SendHandler sends, TransactionHandler transactions, InDoubtTransactions inDoubt, SettlementHandler deliveries)
+        implements AttachedClients.Sessions {
     @Override
     public void rollBack(AttachedClient client, AttachedClient.SessionSide session) {
         transactions.abort(client, session);

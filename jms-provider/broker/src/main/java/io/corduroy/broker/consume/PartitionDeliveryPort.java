@@ -107,7 +107,8 @@ public final class PartitionDeliveryPort implements DeliveryPort {
     public void requestRead(int lane, long batchPosition, boolean onwards) {
         LogKind name = PartitionLogs.nameOf(lane);
         shell.submitRead(
-                name, MessageLog.read(logs.of(name), batchPosition, onwards ? config.readAheadBytes() : 0, shell));
+                name,
+                MessageLog.read(logs.of(name), batchPosition, onwards ? config.readAheadBytes() : 0, partition, shell));
     }
 
     @Override

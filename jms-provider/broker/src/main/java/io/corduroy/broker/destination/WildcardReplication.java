@@ -1,6 +1,7 @@
 package io.corduroy.broker.destination;
 
 import io.corduroy.broker.journal.Journal;
+import io.corduroy.broker.journal.PartitionContext;
 import io.corduroy.broker.port.LeaderTask;
 import io.corduroy.broker.port.PartitionEffects;
 import io.corduroy.broker.record.ClusterLevel;
@@ -48,12 +49,11 @@ public final class WildcardReplication implements LeaderTask {
         void send(int to, long version, Optional<SubscriptionCopy> copy);
     }
 
-    public WildcardReplication(
-            int partition, PartitionState state, Journal journal, PartitionEffects shell, Sender sender) {
-        this.partition = partition;
-        this.state = state;
-        this.journal = journal;
-        this.shell = shell;
+    public WildcardReplication(PartitionContext context, Sender sender) {
+        this.partition = context.partition();
+        this.state = context.state();
+        this.journal = context.journal();
+        this.shell = context.shell();
         this.sender = sender;
     }
 

@@ -45,12 +45,8 @@ public final class LaneMemory {
      *
      * @param allowedBytes approximate limit for full chunks; exceeded while a checkpoint is written
      * @param entriesPerChunk a power of two up to 4,096
+     * @param tuning the thresholds for the lanes and for the state that holds them
      */
-    public LaneMemory(long allowedBytes, int entriesPerChunk, Reader reader) {
-        this(allowedBytes, entriesPerChunk, Tuning.DEFAULTS, reader);
-    }
-
-    /** The same with the given thresholds, which the lanes and the state that holds them use. */
     public LaneMemory(long allowedBytes, int entriesPerChunk, Tuning tuning, Reader reader) {
         if (Integer.bitCount(entriesPerChunk) != 1 || entriesPerChunk > LaneChunk.CAPACITY) {
             throw new IllegalArgumentException(
@@ -66,7 +62,7 @@ public final class LaneMemory {
 
     /** For lanes that are never paged. */
     public static LaneMemory unlimited() {
-        return new LaneMemory(UNBOUNDED, LaneChunk.CAPACITY, entry -> {
+        return new LaneMemory(UNBOUNDED, LaneChunk.CAPACITY, Tuning.DEFAULTS, entry -> {
             throw new IOException("nothing was kept");
         });
     }

@@ -4,7 +4,16 @@ import io.corduroy.broker.access.Subject;
 import io.corduroy.protocol.value.ProtocolVersion;
 import java.util.Set;
 
-/** What a partition knows of a client. The components are those of {@code ClientInfo}. */
+/**
+ * The identity and capabilities of a connected client.
+ *
+ * @param resumable whether it may reconnect after a lost link
+ * @param clientId JMS client identifier, empty if none
+ * @param user the authenticated user; empty for anonymous
+ * @param userIdRequired whether JMSXUserID must be exactly the verified user, and so absent for an anonymous client
+ * @param protocolVersion negotiated for its link
+ * @param subject whose permissions apply
+ */
 public record ClientIdentity(
         boolean resumable, String clientId, String user, boolean userIdRequired, int protocolVersion, Subject subject) {
 

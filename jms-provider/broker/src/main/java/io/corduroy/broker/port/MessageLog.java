@@ -5,6 +5,8 @@ import io.corduroy.broker.record.KafkaBatchRecord;
 import io.corduroy.log.PartitionLog;
 import io.corduroy.log.ReadTask;
 import io.corduroy.log.RecordBatch;
+import io.corduroy.protocol.message.KafkaBatchDecoder;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +25,12 @@ public final class MessageLog {
 
     private MessageLog() {}
 
+    /** The error of a node that cannot decode the Kafka batches in a partition's log. */
+    public static IOException missingKafkaDecoder(int partition) {
+        return new IOException("partition " + partition + " has stored record batches of Kafka producers;"
+                + " add io.corduroy:corduroy-kafka to the class path to read them");
+    }
+
     /** The batch at a position; null if it has to be {@link #read}. */
     public static @Nullable RecordBatch cached(PartitionLog log, long position) {
         RecordBatch stored = log.reader().cached(position);
@@ -30,11 +38,16 @@ public final class MessageLog {
     }
 
     /** The next task that brings an applied batch into the cache: a read from the disk, or its decoding. */
-    public static ReadTask read(PartitionLog log, long position, int readAheadBytes, PartitionEffects shell) {
+    public static ReadTask read(
+            PartitionLog log, long position, int readAheadBytes, int partition, PartitionEffects shell) {
         RecordBatch stored = log.reader().peek(position);
-        return stored == null || !KafkaBatchRecord.isIn(stored)
-                ? log.reader().read(position, readAheadBytes)
-                : log.reader().decode(withFollowing(log, stored), new KafkaBatchExpansion(shell.kafkaDecoder()));
+        if (stored == null || !KafkaBatchRecord.isIn(stored)) {
+            return log.reader().read(position, readAheadBytes);
+        }
+        KafkaBatchDecoder decoder = shell.kafkaDecoder().orElse(batch -> {
+            throw missingKafkaDecoder(partition);
+        });
+        return log.reader().decode(withFollowing(log, stored), new KafkaBatchExpansion(decoder));
     }
 
     /** A Kafka batch, and those of its stream that follow it in the cache. */

@@ -15,9 +15,6 @@ import java.util.function.IntSupplier;
 
 /** Encodes records into a reused buffer. Each result is valid until the next call. */
 public final class RecordWriter {
-    /** The most entries that one DISCARDED record should remove, because it is applied in one turn. Gaps do not count. */
-    public static final int MAX_DISCARDED = 65_536;
-
     private ByteBuffer buffer = ByteBuffer.allocate(512);
 
     private final IntSupplier level;
@@ -148,12 +145,7 @@ public final class RecordWriter {
         return numbers(RecordType.SESSION_CLOSED, client, session);
     }
 
-    /** The owner is a client's number, 0 for destinations that are not temporary. */
-    public ByteBuffer destinationCreated(DestinationName name, long owner) {
-        return destinationCreated(name, owner, Map.of());
-    }
-
-    /** As above, with the settings that differ from the defaults. */
+    /** The owner is a client's number, or 0 unless the destination is temporary. The settings are those that differ from the defaults. */
     public ByteBuffer destinationCreated(DestinationName name, long owner, Map<String, String> settings) {
         return created(RecordType.DESTINATION_CREATED, name, owner, settings);
     }
@@ -323,7 +315,7 @@ public final class RecordWriter {
         return out.flip();
     }
 
-    /** Removes entries of the durable log from retention and from every subscription; see {@link #MAX_DISCARDED}. */
+    /** Removes entries of the durable log from retention and from every subscription. */
     public ByteBuffer discarded(int destination, List<LaneRange> ranges) {
         ByteBuffer out = room(1 + (2 + 3 * ranges.size()) * Varints.MAX_BYTES);
         out.put((byte) RecordType.DISCARDED);

@@ -150,12 +150,7 @@ public final class Schedule {
         }
     }
 
-    /** Removes the messages of a destination, and passes each to a consumer. */
-    public void removeAll(int destination, Consumer<DelayedMessage> removed) {
-        removeAll(1L << destination, id -> id == destination, removed);
-    }
-
-    /** The same for several destinations. {@code idBits} has a bit for each of their IDs modulo 64. */
+    /** Removes the messages of some destinations and passes each on. {@code idBits} has a bit for each ID modulo 64. */
     public void removeAll(long idBits, IntPredicate ids, Consumer<DelayedMessage> removed) {
         removeFromBuffer(ids, removed);
         for (ScheduleRun run : new ArrayList<>(runs)) {

@@ -8,17 +8,7 @@ import io.corduroy.protocol.frame.ClientFrame.Send;
 import io.corduroy.protocol.value.LaneRange;
 
 /** Chooses the log and the lane of a send. */
-final class LogChoice {
-    private final PartitionState state;
-    private final Journal journal;
-    private final PatternGroups patternGroups;
-
-    LogChoice(PartitionState state, Journal journal, PatternGroups patternGroups) {
-        this.state = state;
-        this.journal = journal;
-        this.patternGroups = patternGroups;
-    }
-
+record LogChoice(PartitionState state, Journal journal, PatternGroups patternGroups) {
     /**
      * Selects the log. A persistent message uses the durable log if its destination keeps persistent messages, if it
      * has chunks, or if its session's earlier messages may still be there. So does one in a transaction, which must

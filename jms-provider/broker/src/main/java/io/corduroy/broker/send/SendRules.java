@@ -13,15 +13,7 @@ import io.corduroy.protocol.value.ErrorCode;
 import org.jspecify.annotations.Nullable;
 
 /** The rules for a producer's send, beyond those of {@link SendChecks}. */
-final class SendRules {
-    private final DestinationPlacement placement;
-    private final LargeSends large;
-
-    SendRules(DestinationPlacement placement, LargeSends large) {
-        this.placement = placement;
-        this.large = large;
-    }
-
+record SendRules(DestinationPlacement placement, LargeSends large) {
     SendChecks.Offer offerOf(
             AttachedClient client, ProducerProgress progress, Send send, SendKind kind, Destination destination) {
         return new SendChecks.Offer() {

@@ -84,16 +84,6 @@ public final class PartitionState {
     private final StateDigests digests = new StateDigests(this);
 
     /**
-     * An empty state.
-     *
-     * @param durable counts what is live in the partition's log
-     * @param transientLive counts what is live in its transient log
-     */
-    public PartitionState(LiveRecordCounter durable, LiveRecordCounter transientLive) {
-        this(durable, transientLive, LaneMemory.unlimited());
-    }
-
-    /**
      * An empty state whose lanes are paged.
      *
      * @param durable counts what is live in the partition's log
@@ -468,12 +458,7 @@ public final class PartitionState {
         return duplicates.isKnown(destination, id);
     }
 
-    /** Whether a destination has recently received a message with this ID of the sender's own. */
-    public boolean isResent(Destination destination, String messageId) {
-        return isResent(destination, "", messageId);
-    }
-
-    /** The same for a sender that has logged in. */
+    /** Whether a destination has recently received a message with this ID of the sender's own. The user is empty without a login. */
     public boolean isResent(Destination destination, String user, String messageId) {
         return destination.settings().duplicateIds() > 0 && duplicates.resends.isKnown(destination, user, messageId);
     }

@@ -1,6 +1,7 @@
 package io.corduroy.broker.state;
 
 import io.corduroy.broker.collection.CountMap;
+import io.corduroy.broker.index.LaneEntry;
 import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.lane.LaneAudit;
 import io.corduroy.broker.lane.LaneProgress;
@@ -11,7 +12,6 @@ import io.corduroy.broker.schedule.ScheduleCursor;
 import io.corduroy.broker.state.StateMismatch.Kind;
 import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.broker.state.destination.Subscription;
-import io.corduroy.broker.state.message.LargeMessages;
 import io.corduroy.broker.state.message.LostBodies;
 import io.corduroy.log.PartitionLog;
 import io.corduroy.protocol.value.LaneRange;
@@ -212,7 +212,7 @@ public final class StateAudit {
         @Override
         public void onRestored(long sequence, long position, int recordIndex) {
             if (bodies != null && sequence < lane.retainedFrom()) {
-                bodies.examine(new LargeMessages.Entry(destination.id(), number, sequence), position, recordIndex);
+                bodies.examine(new LaneEntry(destination.id(), number, sequence), position, recordIndex);
             }
         }
 
@@ -222,7 +222,7 @@ public final class StateAudit {
         }
     }
 
-    private void removeLost(LargeMessages.Entry entry) {
+    private void removeLost(LaneEntry entry) {
         Destination destination = Objects.requireNonNull(state.destination(entry.destination()));
         Lane lane = Objects.requireNonNull(destination.laneIfPresent(entry.lane()));
         if (lane.referencesOf(entry.sequence()) > 0) {

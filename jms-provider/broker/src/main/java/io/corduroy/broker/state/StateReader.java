@@ -1,6 +1,7 @@
 package io.corduroy.broker.state;
 
 import io.corduroy.broker.collection.MessageKey;
+import io.corduroy.broker.index.LaneEntry;
 import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.lane.LaneBytes;
 import io.corduroy.broker.lane.LaneProgress;
@@ -493,8 +494,7 @@ public final class StateReader {
             LargeMessages.Reference reference = all.restore(message, Varints.get(in), Varints.getInt(in));
             reference.others = Varints.getInt(in);
             for (int entries = bounded(in, Varints.getInt(in)); entries > 0; entries--) {
-                reference.entries.add(
-                        new LargeMessages.Entry(Varints.getInt(in), RecordFields.lane(in), Varints.get(in)));
+                reference.entries.add(new LaneEntry(Varints.getInt(in), RecordFields.lane(in), Varints.get(in)));
             }
         }
         all.restore(message);

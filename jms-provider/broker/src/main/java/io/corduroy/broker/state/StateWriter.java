@@ -2,6 +2,7 @@ package io.corduroy.broker.state;
 
 import io.corduroy.broker.collection.CountMap;
 import io.corduroy.broker.collection.MessageKey;
+import io.corduroy.broker.index.LaneEntry;
 import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.lane.LaneBytes;
 import io.corduroy.broker.lane.LaneProgress;
@@ -393,17 +394,17 @@ final class StateWriter extends ItemWriter {
         }
     }
 
-    private List<LargeMessages.Entry> durableEntries(LargeMessages.Reference reference) {
+    private List<LaneEntry> durableEntries(LargeMessages.Reference reference) {
         return reference.entries.stream()
                 .filter(this::isNeededDurably)
-                .sorted(Comparator.comparingInt(LargeMessages.Entry::destination)
-                        .thenComparingInt(LargeMessages.Entry::lane)
-                        .thenComparingLong(LargeMessages.Entry::sequence))
+                .sorted(Comparator.comparingInt(LaneEntry::destination)
+                        .thenComparingInt(LaneEntry::lane)
+                        .thenComparingLong(LaneEntry::sequence))
                 .toList();
     }
 
     /** Whether a durable subscription or retention needs the entry. */
-    private boolean isNeededDurably(LargeMessages.Entry entry) {
+    private boolean isNeededDurably(LaneEntry entry) {
         Destination destination = state.destinations.get(entry.destination());
         if (destination != null) {
             Lane lane = destination.laneIfPresent(entry.lane());
@@ -421,12 +422,12 @@ final class StateWriter extends ItemWriter {
     }
 
     private void reference(LargeMessages.Reference reference) {
-        List<LargeMessages.Entry> entries = durableEntries(reference);
+        List<LaneEntry> entries = durableEntries(reference);
         Varints.put(out, reference.address.position());
         Varints.put(out, reference.address.recordIndex());
         Varints.put(out, reference.others);
         Varints.put(out, entries.size());
-        for (LargeMessages.Entry entry : entries) {
+        for (LaneEntry entry : entries) {
             Varints.put(out, entry.destination());
             Varints.put(out, entry.lane());
             Varints.put(out, entry.sequence());

@@ -4,6 +4,7 @@ import io.corduroy.broker.lane.LaneMemory;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.StateMismatch;
 import io.corduroy.broker.state.message.LiveRecordCounter;
+import io.corduroy.broker.tuning.Tuning;
 import io.corduroy.log.LogConfig;
 import io.corduroy.log.OpenedLog;
 import io.corduroy.log.PartitionLog;
@@ -27,7 +28,8 @@ public final class CheckpointCheck {
         PartitionLog log = opened.log();
         try {
             LiveRecordCounter live = new LogLiveness(log);
-            PartitionState state = new PartitionState(live, live, new LaneMemory(0, ENTRIES_PER_CHUNK, log::read));
+            PartitionState state =
+                    new PartitionState(live, live, new LaneMemory(0, ENTRIES_PER_CHUNK, Tuning.DEFAULTS, log::read));
             state.audit().reportTo(found);
             new StateRecovery(partition, log, state).restore(opened, entry -> {}, true);
         } catch (IllegalStateException | UncheckedIOException e) {

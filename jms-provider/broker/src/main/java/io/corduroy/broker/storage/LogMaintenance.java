@@ -37,10 +37,8 @@ public final class LogMaintenance {
         checkpointing = new CheckpointScheduler(context.config(), logs.durable(), context.state(), shell, replication);
         long pace = context.config().relocationBytesPerSecond();
         SpaceRecovery recovery = new SpaceRecovery(logs.durable(), journal, discards);
-        relocation =
-                new RecordRelocator(LogKind.DURABLE, logs.durable(), context.state(), journal, shell, pace, recovery);
-        transientRelocation = new RecordRelocator(
-                LogKind.TRANSIENT, logs.transientLog(), context.state(), journal, shell, pace, null);
+        relocation = new RecordRelocator(LogKind.DURABLE, logs.durable(), context, pace, recovery);
+        transientRelocation = new RecordRelocator(LogKind.TRANSIENT, logs.transientLog(), context, pace, null);
     }
 
     /**

@@ -8,22 +8,11 @@ import io.corduroy.log.PartitionLog;
  * Keeps the log that mirrors have not copied yet, on every replica. A mirror that is too far behind, or that lacks a
  * deleted part, has to copy the whole log again, so nothing is kept for it.
  */
-public final class MirrorRetention {
-
+public record MirrorRetention(PartitionLog log, MirrorState mirrors, PartitionEffects shell) {
     /** Positions matter only by the segment. Recording each would also give an idle mirror something new to copy. */
     private static final int RECORDS_PER_SEGMENT = 4;
 
     private static final long MIN_STEP_BYTES = 4 << 10;
-
-    private final PartitionLog log;
-    private final MirrorState mirrors;
-    private final PartitionEffects shell;
-
-    MirrorRetention(PartitionLog log, MirrorState mirrors, PartitionEffects shell) {
-        this.log = log;
-        this.mirrors = mirrors;
-        this.shell = shell;
-    }
 
     /** Whether a mirror at a position can continue. It reads its last batch again, to compare the two logs. */
     public static boolean canContinue(PartitionLog log, long position) {

@@ -1,6 +1,7 @@
 package io.corduroy.broker.storage;
 
 import io.corduroy.broker.journal.Journal;
+import io.corduroy.broker.journal.PartitionContext;
 import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.port.LogKind;
 import io.corduroy.broker.port.MessageLog;
@@ -71,6 +72,7 @@ final class RecordRelocator {
     /** A record that was read and is not yet appended. */
     private record Copy(Found found, ByteBuffer record, long baseTimestampMs) {}
 
+    private final int partition;
     private final LogKind name;
     private final PartitionLog log;
     private final PartitionState state;
@@ -121,17 +123,16 @@ final class RecordRelocator {
     RecordRelocator(
             LogKind name,
             PartitionLog log,
-            PartitionState state,
-            Journal journal,
-            PartitionEffects shell,
+            PartitionContext context,
             long bytesPerSecond,
             @Nullable SpaceRecovery recovery) {
+        this.partition = context.partition();
         this.recovery = recovery;
         this.name = name;
         this.log = log;
-        this.state = state;
-        this.journal = journal;
-        this.shell = shell;
+        this.state = context.state();
+        this.journal = context.journal();
+        this.shell = context.shell();
         this.bytesPerSecond = bytesPerSecond;
         this.survey = new SegmentSurvey(log, state);
         this.firstLane = isTransient() ? LaneRange.FIRST_TRANSIENT : 0;
@@ -386,7 +387,7 @@ final class RecordRelocator {
             RecordBatch batch = MessageLog.cached(log, next.position());
             if (batch == null) {
                 reading = true;
-                shell.submitRead(name, MessageLog.read(log, next.position(), 1, shell));
+                shell.submitRead(name, MessageLog.read(log, next.position(), 1, partition, shell));
                 return false;
             }
             copyFrom(batch);

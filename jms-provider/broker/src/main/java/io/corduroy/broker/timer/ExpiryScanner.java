@@ -4,6 +4,7 @@ import io.corduroy.broker.delivery.Dispatcher;
 import io.corduroy.broker.delivery.RangeBuilder;
 import io.corduroy.broker.destination.DeadLetterRouter;
 import io.corduroy.broker.journal.Journal;
+import io.corduroy.broker.journal.PartitionContext;
 import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.record.MoveReason;
@@ -39,6 +40,8 @@ public final class ExpiryScanner {
     private final Dispatcher dispatcher;
     private final DeadLetterRouter removals;
     private final SelectorSweep selectors;
+
+    /** False while the node starts, and may still give a destination an expiry queue. */
     private final BooleanSupplier isServing;
 
     /** Expired and taken, not yet removed; in order. */
@@ -64,17 +67,11 @@ public final class ExpiryScanner {
         long sequence;
     }
 
-    /** @param isServing false while the node starts, and may still give a destination an expiry queue */
     public ExpiryScanner(
-            PartitionState state,
-            Journal journal,
-            Dispatcher dispatcher,
-            DeadLetterRouter removals,
-            SelectorSweep selectors,
-            BooleanSupplier isServing) {
-        this.isServing = isServing;
-        this.state = state;
-        this.journal = journal;
+            PartitionContext context, Dispatcher dispatcher, DeadLetterRouter removals, SelectorSweep selectors) {
+        this.isServing = () -> context.shell().servingSinceMs() != Long.MAX_VALUE;
+        this.state = context.state();
+        this.journal = context.journal();
         this.dispatcher = dispatcher;
         this.removals = removals;
         this.selectors = selectors;

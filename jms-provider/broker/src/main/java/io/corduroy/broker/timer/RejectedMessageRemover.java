@@ -1,6 +1,7 @@
 package io.corduroy.broker.timer;
 
 import io.corduroy.broker.delivery.RangeBuilder;
+import io.corduroy.broker.index.LaneEntry;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.lane.LaneBytes;
@@ -22,11 +23,9 @@ final class RejectedMessageRemover {
     private final PartitionState state;
     private final Journal journal;
     /** Per entry, the number of subscriptions whose discard record is unapplied. For look-ups only. */
-    private final Map<Entry, Integer> unapplied = new HashMap<>();
+    private final Map<LaneEntry, Integer> unapplied = new HashMap<>();
 
     private RangeBuilder found = new RangeBuilder();
-
-    private record Entry(int destination, int lane, long sequence) {}
 
     RejectedMessageRemover(PartitionState state, Journal journal) {
         this.state = state;
@@ -63,14 +62,14 @@ final class RejectedMessageRemover {
     }
 
     private void discountUntilApplied(Destination topic, List<LaneRange> ranges) {
-        List<Entry> entries = new ArrayList<>();
+        List<LaneEntry> entries = new ArrayList<>();
         int unneeded = 0;
         long unneededBytes = 0;
         for (LaneRange range : ranges) {
             Lane lane = Objects.requireNonNull(topic.laneIfPresent(range.lane()));
             LaneBytes totals = lane.bytes();
             for (long s = range.firstSequence(); s <= range.lastSequence(); s++) {
-                Entry entry = new Entry(topic.id(), range.lane(), s);
+                LaneEntry entry = new LaneEntry(topic.id(), range.lane(), s);
                 entries.add(entry);
                 if (unapplied.merge(entry, 1, Integer::sum) == lane.needersOf(s)) {
                     unneeded++;

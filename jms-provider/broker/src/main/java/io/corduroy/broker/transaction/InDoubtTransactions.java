@@ -5,6 +5,7 @@ import io.corduroy.broker.collection.NumberMap;
 import io.corduroy.broker.delivery.Dispatcher;
 import io.corduroy.broker.delivery.SubscriptionDelivery;
 import io.corduroy.broker.journal.Journal;
+import io.corduroy.broker.journal.PartitionContext;
 import io.corduroy.broker.port.PartitionEffects;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.destination.Subscription;
@@ -33,6 +34,7 @@ import org.jspecify.annotations.Nullable;
 public final class InDoubtTransactions {
     public static final int POLL_INTERVAL_MS = 1_000;
 
+    private final int partition;
     private final PartitionState state;
     private final Journal journal;
     private final PartitionEffects shell;
@@ -82,11 +84,12 @@ public final class InDoubtTransactions {
         }
     }
 
-    public InDoubtTransactions(PartitionState state, Journal journal, PartitionEffects shell, Dispatcher dispatcher) {
+    public InDoubtTransactions(PartitionContext context, Dispatcher dispatcher) {
         this.dispatcher = dispatcher;
-        this.state = state;
-        this.journal = journal;
-        this.shell = shell;
+        this.partition = context.partition();
+        this.state = context.state();
+        this.journal = context.journal();
+        this.shell = context.shell();
     }
 
     /** Restores the parts of earlier epochs. A client that can resume has the grace period to deliver the outcome. */
@@ -234,7 +237,7 @@ public final class InDoubtTransactions {
 
     /** Confirms an outcome, so that the coordinator stops resending it. */
     public void confirm(int coordinator, TransactionName name) {
-        shell.confirmOutcome(coordinator, name);
+        shell.confirmOutcome(partition, coordinator, name);
     }
 
     /** Sends the outcome queries that are due. */
@@ -255,7 +258,7 @@ public final class InDoubtTransactions {
             if (part.waitEndMs <= journal.nowMs()) {
                 part.endWait();
             }
-            shell.askOutcome(part.draft.coordinator, part.draft.name);
+            shell.askOutcome(partition, part.draft.coordinator, part.draft.name);
         }
     }
 

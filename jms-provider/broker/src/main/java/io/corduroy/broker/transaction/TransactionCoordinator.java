@@ -2,6 +2,7 @@ package io.corduroy.broker.transaction;
 
 import io.corduroy.broker.collection.NumberMap;
 import io.corduroy.broker.journal.Journal;
+import io.corduroy.broker.journal.PartitionContext;
 import io.corduroy.broker.port.PartitionEffects;
 import io.corduroy.broker.state.TwoPhaseCommitState;
 import io.corduroy.broker.state.transaction.CommitDecision;
@@ -24,6 +25,7 @@ public final class TransactionCoordinator {
 
     private static final int FORGET_AFTER_MS = 1_000;
 
+    private final int partition;
     private final TwoPhaseCommitState preparations;
     private final Journal journal;
     private final PartitionEffects shell;
@@ -48,10 +50,11 @@ public final class TransactionCoordinator {
         }
     }
 
-    public TransactionCoordinator(TwoPhaseCommitState preparations, Journal journal, PartitionEffects shell) {
-        this.preparations = preparations;
-        this.journal = journal;
-        this.shell = shell;
+    public TransactionCoordinator(PartitionContext context) {
+        this.partition = context.partition();
+        this.preparations = context.state().preparations();
+        this.journal = context.journal();
+        this.shell = context.shell();
     }
 
     /** Confirmations are not logged, so every commit is resent to all participants. */
@@ -108,7 +111,7 @@ public final class TransactionCoordinator {
 
     /** Sends a transaction's durable outcome to a participant. */
     public void sendOutcome(int to, TransactionName name, boolean committed) {
-        shell.tellOutcome(to, name, committed);
+        shell.tellOutcome(partition, to, name, committed);
     }
 
     // Timers

@@ -1,5 +1,6 @@
 package io.corduroy.broker.lane;
 
+import io.corduroy.broker.tuning.Tuning;
 import io.corduroy.log.CheckpointState.Sink;
 import io.corduroy.log.KeptEntry;
 import java.io.IOException;
@@ -19,7 +20,7 @@ final class KeptChunks implements Sink, LaneImage.Items {
     int reads;
 
     LaneMemory memory(long allowedBytes, int entriesPerChunk) {
-        return new LaneMemory(allowedBytes, entriesPerChunk, this::read);
+        return new LaneMemory(allowedBytes, entriesPerChunk, Tuning.DEFAULTS, this::read);
     }
 
     private ByteBuffer read(KeptEntry entry) throws IOException {

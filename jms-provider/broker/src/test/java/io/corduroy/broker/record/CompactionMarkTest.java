@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.broker.state.checkpoint.ItemType;
 import io.corduroy.broker.state.checkpoint.ItemWriter;
+import io.corduroy.broker.tuning.Tuning;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -17,7 +18,7 @@ class CompactionMarkTest {
     @Test
     void theBytesNeverChange() throws IOException {
         CompactionMark mark = new CompactionMark(300, 70_000, 1_000_002, 200, 1_000_001);
-        ItemWriter items = new ItemWriter(3) {};
+        ItemWriter items = new ItemWriter(3, Tuning.DEFAULTS) {};
         items.item(ItemType.COMPACTED, mark.fields(7));
 
         try (InputStream in = Objects.requireNonNull(getClass().getResourceAsStream("compaction-mark.txt"))) {

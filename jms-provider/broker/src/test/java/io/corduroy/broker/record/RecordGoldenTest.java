@@ -42,7 +42,7 @@ class RecordGoldenTest {
     @Test
     void recordsAreWrittenAsTheGoldenFileSays() throws IOException {
         List<LaneRange> ranges = List.of(new LaneRange(4, 300, 302), new LaneRange(9, 0, 0));
-        add("DESTINATION_CREATED plain", write.destinationCreated(ORDERS, 0));
+        add("DESTINATION_CREATED plain", write.destinationCreated(ORDERS, 0, Map.of()));
         add("DESTINATION_CREATED with settings", write.destinationCreated(NEWS, 0, Map.of("max-deliveries", "3")));
         add(
                 "DESTINATION_ALTERED",

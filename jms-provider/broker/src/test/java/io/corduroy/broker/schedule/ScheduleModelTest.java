@@ -157,7 +157,7 @@ class ScheduleModelTest implements Sink {
         } else {
             int destination = anyDestination();
             List<DelayedMessage> removed = new ArrayList<>();
-            schedule.removeAll(destination, removed::add);
+            schedule.removeAll(1L << destination, id -> id == destination, removed::add);
             removed.sort(DelayedMessage.DELIVERY_ORDER);
             assertThat(removed)
                     .isEqualTo(model.stream()

@@ -7,12 +7,14 @@ import io.corduroy.broker.record.RecordWriter;
 import io.corduroy.broker.schedule.DelayedMessage;
 import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.broker.state.message.LiveRecordCounter;
+import io.corduroy.broker.tuning.Tuning;
 import io.corduroy.log.CheckpointState;
 import io.corduroy.log.KeptEntry;
 import io.corduroy.protocol.DestinationName;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
+import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -35,7 +37,9 @@ class DelayedCountGoldenTest {
 
     /** With chunks of two entries, four delayed messages are enough for the schedule to be paged. */
     private final PartitionState state = new PartitionState(
-            IGNORED, IGNORED, new LaneMemory(1 << 20, 2, LaneMemory.unlimited().reader()));
+            IGNORED,
+            IGNORED,
+            new LaneMemory(1 << 20, 2, Tuning.DEFAULTS, LaneMemory.unlimited().reader()));
 
     @ParameterizedTest
     @CsvSource({"6," + WITHOUT_BYTES, "7," + WITH_BYTES, "8," + WITH_BYTES})
@@ -65,7 +69,7 @@ class DelayedCountGoldenTest {
     private Destination queueAt(int level) {
         state.raiseLevel(level);
         state.destinations.applyCreated(new RecordWriter()
-                .destinationCreated(new DestinationName(DestinationName.Kind.QUEUE, "orders"), 0)
+                .destinationCreated(new DestinationName(DestinationName.Kind.QUEUE, "orders"), 0, Map.of())
                 .position(1));
         return Objects.requireNonNull(state.destination(1));
     }

@@ -2,10 +2,12 @@ package io.corduroy.broker.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.broker.lane.LaneMemory;
 import io.corduroy.broker.state.checkpoint.ItemType;
 import io.corduroy.broker.state.checkpoint.ItemWriter;
 import io.corduroy.broker.state.kafka.ProducerRow;
 import io.corduroy.broker.state.message.LiveRecordCounter;
+import io.corduroy.broker.tuning.Tuning;
 import io.corduroy.protocol.group.GroupOffset;
 import java.io.IOException;
 import java.io.InputStream;
@@ -35,8 +37,8 @@ class KafkaItemsTest {
     @Test
     void thePackedItemsOfVersionFourAreReadAndWrittenAgain() throws IOException {
         ByteBuffer golden = golden("packed-items.txt");
-        PartitionState state = new PartitionState(UNCOUNTED, UNCOUNTED);
-        ItemWriter items = new ItemWriter(4) {};
+        PartitionState state = new PartitionState(UNCOUNTED, UNCOUNTED, LaneMemory.unlimited());
+        ItemWriter items = new ItemWriter(4, Tuning.DEFAULTS) {};
 
         new StateReader(state).accept(golden.duplicate());
         ProducerRow row = state.batches().producers().rows().iterator().next();
@@ -53,8 +55,8 @@ class KafkaItemsTest {
     @Test
     void theGoldenItemsAreReadAndWrittenAgain() throws IOException {
         ByteBuffer golden = golden("kafka-items.txt");
-        PartitionState state = new PartitionState(UNCOUNTED, UNCOUNTED);
-        ItemWriter items = new ItemWriter(3) {};
+        PartitionState state = new PartitionState(UNCOUNTED, UNCOUNTED, LaneMemory.unlimited());
+        ItemWriter items = new ItemWriter(3, Tuning.DEFAULTS) {};
 
         new StateReader(state).accept(golden.duplicate());
         state.transactionalIds().write(items);

@@ -2,6 +2,7 @@ package io.corduroy.broker.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.broker.lane.LaneMemory;
 import io.corduroy.broker.record.RecordWriter;
 import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.broker.state.destination.MessageLoad;
@@ -31,7 +32,7 @@ class LaneBytesGoldenTest {
         public void removeLive(long batchPosition) {}
     };
 
-    private final PartitionState state = new PartitionState(IGNORED, IGNORED);
+    private final PartitionState state = new PartitionState(IGNORED, IGNORED, LaneMemory.unlimited());
 
     @ParameterizedTest
     @CsvSource({"7," + WITHOUT_TOTALS, "8," + WITH_TOTALS})

@@ -25,7 +25,7 @@ class LogHistoryGoldenTest {
     }
 
     private static String written(Consumer<ItemWriter> part) {
-        ItemWriter items = new ItemWriter(ItemType.VERSION) {};
+        ItemWriter items = new ItemWriter(ItemType.VERSION, Tuning.DEFAULTS) {};
         part.accept(items);
         return HexFormat.of().formatHex(items.out.array(), 0, items.out.position());
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.corduroy.broker.record.DecidedOperation;
 import io.corduroy.broker.record.PreparedStep;
 import io.corduroy.broker.state.checkpoint.ItemWriter;
+import io.corduroy.broker.tuning.Tuning;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.operation.OperationPlan;
 import java.io.IOException;
@@ -40,7 +41,7 @@ class OperationFormatsTest {
         OperationState state = new OperationState();
         state.applyDecided(DECIDED.decided().position(1));
         state.applyPrepared(PREPARED.prepared().position(1));
-        ItemWriter items = new ItemWriter(3) {};
+        ItemWriter items = new ItemWriter(3, Tuning.DEFAULTS) {};
         state.write(items);
 
         assertThat(state.decided()).containsExactly(DECIDED);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.corduroy.broker.collection.CountMap;
 import io.corduroy.broker.collection.MessageKey;
 import io.corduroy.broker.state.checkpoint.ItemWriter;
+import io.corduroy.broker.tuning.Tuning;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
@@ -18,7 +19,7 @@ class ReleaserFormatTest {
         counts.put(MessageKey.of(4, 1), 2);
         counts.put(MessageKey.of(4, 300), 1);
         counts.setTag(MessageKey.of(4, 300), -2);
-        ItemWriter items = new ItemWriter(3) {};
+        ItemWriter items = new ItemWriter(3, Tuning.DEFAULTS) {};
 
         CountsWriter.writeMore(items, 5, counts, CountsWriter.durableKeys(counts), 2);
 

@@ -2,6 +2,7 @@ package io.corduroy.broker.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.broker.lane.LaneMemory;
 import io.corduroy.broker.record.Varints;
 import io.corduroy.broker.state.message.LiveRecordCounter;
 import io.corduroy.broker.state.transaction.TransactionName;
@@ -22,7 +23,7 @@ class RememberedOutcomesTest {
         public void removeLive(long batchPosition) {}
     };
 
-    private final PartitionState state = new PartitionState(UNCOUNTED, UNCOUNTED);
+    private final PartitionState state = new PartitionState(UNCOUNTED, UNCOUNTED, LaneMemory.unlimited());
 
     @Test
     void theLatest1024OutcomesOfBranchesAndEveryHeuristicOne() {

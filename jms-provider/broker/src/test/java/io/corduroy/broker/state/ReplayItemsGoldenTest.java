@@ -4,14 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.broker.index.BatchSpan;
 import io.corduroy.broker.index.LaneEntry;
+import io.corduroy.broker.lane.LaneMemory;
 import io.corduroy.broker.lane.ReplayCursor;
 import io.corduroy.broker.record.RecordWriter;
 import io.corduroy.broker.state.checkpoint.ItemWriter;
 import io.corduroy.broker.state.message.LiveRecordCounter;
+import io.corduroy.broker.tuning.Tuning;
 import io.corduroy.protocol.DestinationName;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
@@ -34,15 +37,15 @@ class ReplayItemsGoldenTest {
             @Override
             public void removeLive(long batchPosition) {}
         };
-        PartitionState state = new PartitionState(ignored, ignored);
+        PartitionState state = new PartitionState(ignored, ignored, LaneMemory.unlimited());
         for (String name : List.of("source", "fork")) {
             state.destinations.applyCreated(new RecordWriter()
-                    .destinationCreated(new DestinationName(DestinationName.Kind.QUEUE, name), 0)
+                    .destinationCreated(new DestinationName(DestinationName.Kind.QUEUE, name), 0, Map.of())
                     .position(1));
         }
         ByteBuffer golden = ByteBuffer.wrap(
                 HexFormat.of().parseHex(REPLAY + REWOUND + FORK_TARGET + FORKED + HORIZON + ZONES + REMOVED_ENTRIES));
-        ItemWriter writer = new ItemWriter(2) {};
+        ItemWriter writer = new ItemWriter(2, Tuning.DEFAULTS) {};
 
         new StateReader(state).accept(golden.duplicate());
         state.replays().write(writer);

@@ -2,12 +2,14 @@ package io.corduroy.broker.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.broker.lane.LaneMemory;
 import io.corduroy.broker.record.RecordWriter;
 import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.broker.state.message.LiveRecordCounter;
 import io.corduroy.protocol.DestinationName;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
+import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
@@ -24,15 +26,15 @@ class ResendItemGoldenTest {
             @Override
             public void removeLive(long batchPosition) {}
         };
-        PartitionState state = new PartitionState(ignored, ignored);
+        PartitionState state = new PartitionState(ignored, ignored, LaneMemory.unlimited());
         state.destinations.applyCreated(new RecordWriter()
-                .destinationCreated(new DestinationName(DestinationName.Kind.QUEUE, "orders"), 0)
+                .destinationCreated(new DestinationName(DestinationName.Kind.QUEUE, "orders"), 0, Map.of())
                 .position(1));
         Destination queue = Objects.requireNonNull(state.destination(1));
 
         new StateReader(state).accept(ByteBuffer.wrap(HexFormat.of().parseHex(ITEM)));
 
-        assertThat(state.isResent(queue, "ID:h-1:1:1:7")).isTrue();
-        assertThat(state.isResent(queue, "ID:h-1:1:1:8")).isFalse();
+        assertThat(state.isResent(queue, "", "ID:h-1:1:1:7")).isTrue();
+        assertThat(state.isResent(queue, "", "ID:h-1:1:1:8")).isFalse();
     }
 }

@@ -25,15 +25,10 @@ public record ClusterHealth(List<PartitionHealth> partitions, Map<Integer, List<
         criticalZones = Map.copyOf(criticalZones);
     }
 
-    /** The health of a cluster without zones. */
-    public ClusterHealth(List<PartitionHealth> partitions) {
-        this(partitions, Map.of());
-    }
-
     /** Derives the critical zones. Every node has a replica of partition 0, so its voters are given separately. */
     static ClusterHealth of(List<PartitionHealth> partitions, Zones zones, List<Integer> metadataVoters) {
         if (!zones.areConfigured()) {
-            return new ClusterHealth(partitions);
+            return new ClusterHealth(partitions, Map.of());
         }
         Map<Integer, List<String>> critical = new TreeMap<>();
         for (PartitionHealth each : partitions) {

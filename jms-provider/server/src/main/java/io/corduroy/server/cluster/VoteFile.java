@@ -11,27 +11,18 @@ import java.util.zip.CRC32C;
 /**
  * A replica's latest vote, in a file of 28 bytes: disk ID (8), epoch (8), voted-for (8), CRC32C (4). The file is
  * replaced atomically. It is in the log's directory, so that both are lost together.
+ *
+ * @param newIdentity supplies the ID of a new disk
  */
-final class VoteFile {
+record VoteFile(Storage storage, LongSupplier newIdentity) {
     static final String NAME = "promise";
     private static final int BYTES = 28;
-
-    private final Storage storage;
-    private final LongSupplier newIdentity;
 
     /** The file has a wrong length or checksum. */
     static final class DamagedException extends IOException {
         DamagedException(String message) {
             super(message);
         }
-    }
-
-    /**
-     * @param newIdentity supplies the ID of a new disk
-     */
-    VoteFile(Storage storage, LongSupplier newIdentity) {
-        this.storage = storage;
-        this.newIdentity = newIdentity;
     }
 
     /** Reads the saved vote, or creates the initial one on a new disk. */

@@ -35,12 +35,8 @@ public final class ClientAcceptor {
      * Creates the acceptor.
      *
      * @param maxLinks the connection limit
+     * @param heap the heap that the node may use
      */
-    public ClientAcceptor(LinkContext context, int maxLinks) {
-        this(context, maxLinks, Heap.ofProcess());
-    }
-
-    /** The same for a node that may use only this heap. */
     public ClientAcceptor(LinkContext context, int maxLinks, Heap heap) {
         this.context = context;
         this.registry = new ClientRegistry(maxLinks, heap);

@@ -58,9 +58,10 @@ public final class RemoteLinks {
         this.clusterId = clusterId;
         this.sockets = sockets;
         this.options = port.security()
-                .withHandshake(clients.handshakeTimeoutMs(), MAX_HELLO_BYTES)
-                .withIdle(clients.readIdleMs(), clients.writeIdleMs())
-                .withWaterMarks(clients.lowWaterMarkBytes(), clients.highWaterMarkBytes());
+                .withHandshake(clients.handshake().timeoutMs(), MAX_HELLO_BYTES)
+                .withIdle(clients.idle().readMs(), clients.idle().writeMs())
+                .withWaterMarks(
+                        clients.waterMarks().lowBytes(), clients.waterMarks().highBytes());
         this.transport = new MultiplexedTransport<>(CODEC, options, sockets);
     }
 
@@ -131,7 +132,7 @@ public final class RemoteLinks {
                     own.clientId(),
                     login.identity().isAnonymous() ? client.user() : "",
                     forwarded.encode(),
-                    options.writeIdleMs(),
+                    options.idle().writeMs(),
                     own.resumable(),
                     own.product());
             if (FrameCheck.problemOf(hello, MAX_HELLO_BYTES).isPresent()) { // it would close the shared socket

@@ -52,12 +52,11 @@ public final class UserLinks {
         return new GatewayClient(protocol, socket.peer(), user, login::authenticate);
     }
 
-    /** The dialer for that client's engine, which runs on the socket's loop and has no credentials of its own. */
-    public EngineHost.Dialer dialerFor(Link<?> socket, GatewayClient client) {
-        return dialerFor(socket, client, handler -> {});
-    }
-
-    /** The same, which reports the server's side of each link to this node. */
+    /**
+     * The dialer for that client's engine, which runs on the socket's loop and has no credentials of its own.
+     *
+     * @param onLocal receives the server's side of each link to this node
+     */
     public EngineHost.Dialer dialerFor(Link<?> socket, GatewayClient client, Consumer<LinkHandler<Frame>> onLocal) {
         return (to, engine) -> {
             if (to != node) {

@@ -20,28 +20,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Picks exactly one source per login, so that a rejection by one source is never overruled by another. */
-final class CombinedAuthenticator implements Authenticator {
-
+record CombinedAuthenticator(
+        CertificateName certificateName,
+        @Nullable FileAuthenticator users,
+        @Nullable JaasLogins jaas,
+        @Nullable TokenLogins tokens,
+        boolean anonymous)
+        implements Authenticator {
     private static final Logger LOG = LoggerFactory.getLogger(CombinedAuthenticator.class);
-
-    private final CertificateName certificateName;
-    private final @Nullable FileAuthenticator users;
-    private final @Nullable JaasLogins jaas;
-    private final @Nullable TokenLogins tokens;
-    private final boolean anonymous;
-
-    CombinedAuthenticator(
-            CertificateName certificateName,
-            @Nullable FileAuthenticator users,
-            @Nullable JaasLogins jaas,
-            @Nullable TokenLogins tokens,
-            boolean anonymous) {
-        this.certificateName = certificateName;
-        this.users = users;
-        this.jaas = jaas;
-        this.tokens = tokens;
-        this.anonymous = anonymous;
-    }
 
     @Override
     public CompletionStage<Verdict> authenticate(Login login) {

@@ -13,13 +13,7 @@ import java.util.List;
  * @param retained consumed messages that are kept for replay
  * @param retainedBytes their size
  * @param rates between the last two samples
- * @param sent messages since the leader took over, like the following counters
- * @param acknowledged messages
- * @param redelivered messages
- * @param expired messages
- * @param deadLettered messages
- * @param dropped messages
- * @param compacted messages
+ * @param traffic since the leader took over
  * @param uncompacted offsets of a compacted stream that no pass has covered yet
  * @param dispatch its consumers and in-flight messages
  * @param bytes size of the messages that are not yet acknowledged; 0 without max-bytes
@@ -33,13 +27,7 @@ public record DestinationSnapshot(
         long retained,
         long retainedBytes,
         MessageRates rates,
-        long sent,
-        long acknowledged,
-        long redelivered,
-        long expired,
-        long deadLettered,
-        long dropped,
-        long compacted,
+        TrafficCounts traffic,
         long uncompacted,
         DispatchSnapshot dispatch,
         long bytes) {
@@ -55,13 +43,7 @@ public record DestinationSnapshot(
                 0,
                 0,
                 MessageRates.NONE,
-                0,
-                0,
-                0,
-                0,
-                0,
-                0,
-                0,
+                TrafficCounts.NONE,
                 0,
                 DispatchSnapshot.NONE,
                 0);
@@ -75,13 +57,7 @@ public record DestinationSnapshot(
                     sum.retained + each.retained,
                     sum.retainedBytes + each.retainedBytes,
                     sum.rates.plus(each.rates),
-                    sum.sent + each.sent,
-                    sum.acknowledged + each.acknowledged,
-                    sum.redelivered + each.redelivered,
-                    sum.expired + each.expired,
-                    sum.deadLettered + each.deadLettered,
-                    sum.dropped + each.dropped,
-                    sum.compacted + each.compacted,
+                    sum.traffic.plus(each.traffic),
                     sum.uncompacted + each.uncompacted,
                     sum.dispatch.plus(each.dispatch),
                     sum.bytes + each.bytes);
@@ -101,13 +77,7 @@ public record DestinationSnapshot(
                 sum.retained,
                 sum.retainedBytes,
                 sum.rates,
-                sum.sent,
-                sum.acknowledged,
-                sum.redelivered,
-                sum.expired,
-                sum.deadLettered,
-                sum.dropped,
-                sum.compacted,
+                sum.traffic,
                 sum.uncompacted,
                 dispatch.plusQueuePartition(other.dispatch),
                 sum.bytes);
@@ -124,13 +94,7 @@ public record DestinationSnapshot(
                 retained,
                 retainedBytes,
                 rates,
-                sent,
-                acknowledged,
-                redelivered,
-                expired,
-                deadLettered,
-                dropped,
-                compacted,
+                traffic,
                 uncompacted,
                 dispatch,
                 bytes);
@@ -147,13 +111,7 @@ public record DestinationSnapshot(
                 retained,
                 retainedBytes,
                 rates,
-                counts.sent(),
-                counts.acknowledged(),
-                counts.redelivered(),
-                counts.expired(),
-                counts.deadLettered(),
-                counts.dropped(),
-                counts.compacted(),
+                counts,
                 uncompacted,
                 dispatch,
                 bytes);

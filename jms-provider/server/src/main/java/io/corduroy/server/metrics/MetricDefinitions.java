@@ -188,16 +188,31 @@ final class MetricDefinitions {
                     "acknowledged.per.second",
                     "Messages acknowledged per second, between the last two samples.",
                     destination -> destination.rates().acknowledgedPerSecond()),
-            counter("sent", "Messages sent to the destination.", DestinationSnapshot::sent),
-            counter("acknowledged", "Messages acknowledged.", DestinationSnapshot::acknowledged),
-            counter("redelivered", "Deliveries marked as redelivered.", DestinationSnapshot::redelivered),
-            counter("expired", "Messages expired.", DestinationSnapshot::expired),
+            counter(
+                    "sent",
+                    "Messages sent to the destination.",
+                    each -> each.traffic().sent()),
+            counter(
+                    "acknowledged",
+                    "Messages acknowledged.",
+                    each -> each.traffic().acknowledged()),
+            counter(
+                    "redelivered",
+                    "Deliveries marked as redelivered.",
+                    each -> each.traffic().redelivered()),
+            counter("expired", "Messages expired.", each -> each.traffic().expired()),
             counter(
                     "dead.lettered",
                     "Messages that a consumer rejected or that reached their delivery limit.",
-                    DestinationSnapshot::deadLettered),
-            counter("dropped", "Messages discarded by the overflow policy drop-oldest.", DestinationSnapshot::dropped),
-            counter("compacted", "Messages removed by compaction.", DestinationSnapshot::compacted),
+                    each -> each.traffic().deadLettered()),
+            counter(
+                    "dropped",
+                    "Messages discarded by the overflow policy drop-oldest.",
+                    each -> each.traffic().dropped()),
+            counter(
+                    "compacted",
+                    "Messages removed by compaction.",
+                    each -> each.traffic().compacted()),
             gauge(
                     "uncompacted.messages",
                     "Offsets of a compacted stream that no compaction pass has covered yet.",

@@ -1,9 +1,9 @@
 package io.corduroy.server.mirror;
 
-import io.corduroy.broker.LogName;
 import io.corduroy.broker.PartitionEngine;
 import io.corduroy.broker.PartitionMessage;
 import io.corduroy.broker.PartitionShell;
+import io.corduroy.broker.port.LogKind;
 import io.corduroy.log.CheckpointTask;
 import io.corduroy.log.FlushTask;
 import io.corduroy.log.MaintenanceTask;
@@ -46,12 +46,12 @@ final class FollowerShell implements PartitionShell {
     }
 
     @Override
-    public void submitFlush(LogName log, FlushTask task) {
+    public void submitFlush(LogKind log, FlushTask task) {
         tasks.add((engine, nowMs) -> engine.onFlushed(log, task.run(), nowMs));
     }
 
     @Override
-    public void submitRead(LogName log, ReadTask task) {
+    public void submitRead(LogKind log, ReadTask task) {
         tasks.add((engine, nowMs) -> engine.onRead(log, task.run()));
     }
 
@@ -61,7 +61,7 @@ final class FollowerShell implements PartitionShell {
     }
 
     @Override
-    public void submitMaintenance(LogName log, MaintenanceTask task) {
+    public void submitMaintenance(LogKind log, MaintenanceTask task) {
         tasks.add((engine, nowMs) -> engine.onMaintained(log, task.run()));
     }
 

@@ -82,20 +82,12 @@ public final class OfflineNode implements AutoCloseable {
     }
 
     /**
-     * Makes a standalone node the first member of a cluster, keeping its data.
-     *
-     * @throws ConfigException if it already belongs to a cluster
-     */
-    public void foundCluster() throws IOException {
-        foundCluster(false);
-    }
-
-    /**
-     * The same for a backup or the result of a split.
+     * Makes a standalone node, a backup or the result of a split the first member of a cluster, keeping its data.
      *
      * @param replace whether the nodes of the cluster that wrote the backup have to stop when they reach the new one. After
      *     {@link #leaveCluster} they always do
      * @return whether the data comes from a cluster that is not replaced
+     * @throws ConfigException if it already belongs to a cluster
      */
     public boolean foundCluster(boolean replace) throws IOException {
         if (identity.kind() == Kind.MEMBER || replicas.areOfCluster()) {

@@ -1,5 +1,6 @@
 package io.corduroy.server.partition;
 
+import io.corduroy.broker.lane.LaneMemory;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.message.LiveRecordCounter;
 
@@ -16,6 +17,6 @@ public final class CheckpointWarmUp {
             @Override
             public void removeLive(long batchPosition) {}
         };
-        long unused = new PartitionState(uncounted, uncounted).stateHash();
+        long unused = new PartitionState(uncounted, uncounted, LaneMemory.unlimited()).stateHash();
     }
 }

@@ -3,7 +3,6 @@ package io.corduroy.server.partition;
 import io.corduroy.broker.PartitionEngine;
 import io.corduroy.broker.delivery.SubscriptionDelivery;
 import io.corduroy.broker.state.destination.Destination;
-import io.corduroy.broker.state.destination.DestinationCounters;
 import io.corduroy.broker.state.destination.Subscription;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.server.metrics.DestinationSnapshot;
@@ -152,7 +151,6 @@ final class DestinationRanking {
             depth += subscription.depth();
             dispatch = dispatch.plus(dispatchOf(subscription));
         }
-        DestinationCounters traffic = destination.traffic();
         return new DestinationSnapshot(
                 destination.isQueue() ? "queue" : "topic",
                 destination.name().name(),
@@ -162,13 +160,7 @@ final class DestinationRanking {
                 destination.retainedCount(),
                 destination.retainedBytes(),
                 rates,
-                traffic.sent(),
-                traffic.acknowledged(),
-                traffic.redelivered(),
-                traffic.expired(),
-                traffic.deadLettered(),
-                traffic.dropped(),
-                traffic.compacted(),
+                TrafficCounters.countsOf(destination.traffic()),
                 destination.uncompactedCount(),
                 dispatch,
                 destination.settings().maxBytes() > 0 ? destination.waitingBytes() : 0);

@@ -17,17 +17,7 @@ public record DiskThreads(DiskTasks flush, DiskTasks read, DiskTasks background,
     private static final int MIN_READERS = 8;
     private static final int MAX_READERS = 32;
 
-    /** Sets no read memory limit, for tasks that run on the caller's thread and so must not wait. */
-    public DiskThreads(DiskTasks flush, DiskTasks read, DiskTasks background) {
-        this(flush, read, background, new ReadMemory(Long.MAX_VALUE));
-    }
-
-    /** Creates the thread pools. */
-    public static DiskThreads start(String node) {
-        return start(node, Heap.ofProcess());
-    }
-
-    /** The same for a node that may use only this heap. */
+    /** Creates the thread pools of a node that may use only this heap. */
     public static DiskThreads start(String node, Heap heap) {
         return start(node, heap, Runtime.getRuntime().availableProcessors());
     }
@@ -43,11 +33,6 @@ public record DiskThreads(DiskTasks flush, DiskTasks read, DiskTasks background,
                         .<DiskTasks>mapToObj(i -> DiskQueue.start(node + "-background" + (i == 0 ? "" : "-" + i)))
                         .toList()),
                 new ReadMemory(heap.bytes(HeapLimit.LOG_READS)));
-    }
-
-    /** Like {@link #whenDone(int, Runnable)}, for the node's own tasks. */
-    public void whenDone(Runnable task) {
-        whenDone(0, task);
     }
 
     /**

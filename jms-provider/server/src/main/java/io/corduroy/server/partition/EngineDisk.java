@@ -1,7 +1,7 @@
 package io.corduroy.server.partition;
 
-import io.corduroy.broker.LogName;
 import io.corduroy.broker.PartitionEngine;
+import io.corduroy.broker.port.LogKind;
 import io.corduroy.log.CheckpointTask;
 import io.corduroy.log.FlushTask;
 import io.corduroy.log.MaintenanceTask;
@@ -39,27 +39,27 @@ final class EngineDisk {
 
     // Flushing
 
-    void flush(LogName name, FlushTask task) {
+    void flush(LogKind name, FlushTask task) {
         PartitionEngine asking = turns.engine;
         turns.role.beforeFlush();
         flusher.submit(() -> turns.queueFor(asking, outcome(name, task)));
     }
 
-    private Step outcome(LogName name, FlushTask task) {
+    private Step outcome(LogKind name, FlushTask task) {
         long startNs = loop.nowNs();
         long mark = turns.stalls.mark(startNs);
         StallStage before = turns.stalls.diskStage();
         try {
             FlushTask.Result result = task.run();
             long endNs = loop.nowNs();
-            if (name == LogName.DURABLE) {
+            if (name == LogKind.DURABLE) {
                 durableFlushes.record(task, endNs - startNs);
             }
             turns.stalls.record(before == StallStage.FSYNC ? turns.stalls.diskStage() : before, startNs, endNs, mark);
             return running -> {
                 turns.stalls.record(StallStage.EVENT_LOOP, endNs, loop.nowNs(), mark);
                 running.onFlushed(name, result, turns.clock.wallClockMs());
-                if (name == LogName.DURABLE) {
+                if (name == LogKind.DURABLE) {
                     turns.onFsynced(running, result.endPosition());
                     turns.role.onFlushed(running);
                 }
@@ -75,7 +75,7 @@ final class EngineDisk {
 
     // Reading
 
-    void read(LogName name, ReadTask task) {
+    void read(LogKind name, ReadTask task) {
         PartitionEngine asking = turns.engine;
         threads.read().submit(() -> {
             ReadMemory.Lease lease = threads.readMemory().lease();
@@ -90,7 +90,7 @@ final class EngineDisk {
         });
     }
 
-    private static Step outcome(LogName name, ReadTask task, ReadMemory.Lease lease) {
+    private static Step outcome(LogKind name, ReadTask task, ReadMemory.Lease lease) {
         try {
             ReadTask.Result result = task.run(lease::reserve);
             return running -> running.onRead(name, result);
@@ -105,7 +105,7 @@ final class EngineDisk {
 
     // Background tasks
 
-    void maintain(LogName name, MaintenanceTask task) {
+    void maintain(LogKind name, MaintenanceTask task) {
         inBackground(StallStage.SEGMENT_PREPARATION, () -> {
             MaintenanceTask.Result result = task.run(() -> DiskThreads.isWanted(background));
             mirrors.onMaintained(result.diskFull(), turns.clock.monotonicMs());

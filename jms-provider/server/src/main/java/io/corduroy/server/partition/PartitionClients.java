@@ -1,6 +1,6 @@
 package io.corduroy.server.partition;
 
-import io.corduroy.broker.ClientInfo;
+import io.corduroy.broker.port.ClientIdentity;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
@@ -53,7 +53,7 @@ final class PartitionClients {
         if (commandsPaused || pausedClients.contains(client.instance())) {
             port.pauseReading(number);
         }
-        ClientInfo info = new ClientInfo(
+        ClientIdentity info = new ClientIdentity(
                 client.resumable(),
                 client.clientId(),
                 client.verifiedUser(),

@@ -1,13 +1,13 @@
 package io.corduroy.server.partition;
 
 import io.corduroy.broker.BrokerConfig;
-import io.corduroy.broker.LogName;
 import io.corduroy.broker.PartitionEngine;
 import io.corduroy.broker.PartitionMessage;
 import io.corduroy.broker.PartitionShell;
 import io.corduroy.broker.access.AccessPolicy;
 import io.corduroy.broker.admin.RuleStanding;
 import io.corduroy.broker.port.Forwarder;
+import io.corduroy.broker.port.LogKind;
 import io.corduroy.broker.storage.MirrorContacts;
 import io.corduroy.log.CheckpointTask;
 import io.corduroy.log.FlushTask;
@@ -297,12 +297,12 @@ public final class PartitionRunner implements PartitionShell, PartitionAcceptor 
     // Requests from the engine
 
     @Override
-    public void submitFlush(LogName name, FlushTask task) {
+    public void submitFlush(LogKind name, FlushTask task) {
         disk.flush(name, task);
     }
 
     @Override
-    public void submitRead(LogName name, ReadTask task) {
+    public void submitRead(LogKind name, ReadTask task) {
         disk.read(name, task);
     }
 
@@ -329,7 +329,7 @@ public final class PartitionRunner implements PartitionShell, PartitionAcceptor 
     }
 
     @Override
-    public void submitMaintenance(LogName name, MaintenanceTask task) {
+    public void submitMaintenance(LogKind name, MaintenanceTask task) {
         disk.maintain(name, task);
     }
 

@@ -17,7 +17,7 @@ public final class ReadMemory {
     private long usedBytes;
     private boolean closed;
 
-    ReadMemory(long limitBytes) {
+    public ReadMemory(long limitBytes) {
         this.limitBytes = limitBytes;
     }
 

@@ -116,7 +116,7 @@ final class TrafficCounters {
         return others;
     }
 
-    private static TrafficCounts countsOf(@Nullable DestinationCounters traffic) {
+    static TrafficCounts countsOf(@Nullable DestinationCounters traffic) {
         return traffic == null
                 ? TrafficCounts.NONE
                 : new TrafficCounts(

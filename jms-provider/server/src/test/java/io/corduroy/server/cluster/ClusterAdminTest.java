@@ -39,7 +39,7 @@ class ClusterAdminTest {
     private final List<Runnable> tooLate = new ArrayList<>();
     private ClusterImage image = image(3, FIRST_THREE, new ActualReplicas(9, FIRST_THREE, List.of(), 100));
     private final ClusterAdmin desk =
-            new ClusterAdmin(() -> image, () -> new ClusterHealth(List.of()), proposed::add, tooLate::add);
+            new ClusterAdmin(() -> image, () -> new ClusterHealth(List.of(), Map.of()), proposed::add, tooLate::add);
 
     /** So many nodes, and one partition. */
     private static ClusterImage image(int nodeCount, List<Integer> replicas, ActualReplicas copies) {
@@ -117,7 +117,7 @@ class ClusterAdminTest {
     @Test
     void oneReplicaIsAProblemUnlessTheClusterIsMeantToHaveOneNode() {
         ClusterImage restored = image(1, List.of(1), new ActualReplicas(9, List.of(1), List.of(), 100));
-        ClusterHealth health = new ClusterHealth(List.of());
+        ClusterHealth health = new ClusterHealth(List.of(), Map.of());
 
         assertThat(ReplicaProblems.of(1, Set.of(1, 2, 3), restored, health))
                 .containsExactly(new Problem(1, ProblemKind.FEW_REPLICAS, "fewer than 3 replicas of partitions [1]"));

@@ -14,6 +14,7 @@ import io.corduroy.server.partition.DiskTasks;
 import io.corduroy.server.partition.DiskThreads;
 import io.corduroy.server.partition.PartitionRouter;
 import io.corduroy.server.partition.PartitionRunner;
+import io.corduroy.server.partition.ReadMemory;
 import io.corduroy.transport.loop.Cancellable;
 import io.corduroy.transport.loop.Loop;
 import java.util.ArrayDeque;
@@ -68,7 +69,7 @@ class LocalReplicasTest {
         Storage broken = disk.storage();
         disk.kill(); // whatever is asked of it fails from now on
         StillLoop loop = new StillLoop();
-        DiskThreads disks = new DiskThreads(new AtOnce(), new AtOnce(), new AtOnce());
+        DiskThreads disks = new DiskThreads(new AtOnce(), new AtOnce(), new AtOnce(), new ReadMemory(Long.MAX_VALUE));
         PartitionRunner runner = new PartitionRunner(1, loop, disks, new PartitionRouter(1, Optional.empty()), () -> 0);
         LocalReplicas replicas =
                 new LocalReplicas(4, 1, List.of(runner), broken, disks, (of, known, files, whenGivenUp) -> {

@@ -94,9 +94,14 @@ class PeerPortTest {
     @ValueSource(strings = {"", "another secret"})
     void aGuestNeedsThePortsSecret(String secret) throws Exception {
         LinkOptions plain = LinkOptions.defaults();
-        int port = listen(plain.withSecret(new SharedSecret("the secret")));
+        int port = listen(plain.withSecret(new SharedSecret("the secret", SharedSecret.Use.REQUIRED)));
 
-        greet(port, secret.isEmpty() ? plain : plain.withSecret(new SharedSecret(secret)), SocketLimit.none())
+        greet(
+                        port,
+                        secret.isEmpty()
+                                ? plain
+                                : plain.withSecret(new SharedSecret(secret, SharedSecret.Use.REQUIRED)),
+                        SocketLimit.none())
                 .expectEnd();
 
         assertThat(accepted).isEmpty();

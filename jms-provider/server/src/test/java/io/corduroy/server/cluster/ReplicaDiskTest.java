@@ -13,6 +13,7 @@ import io.corduroy.replication.StoredVote;
 import io.corduroy.server.cluster.LocalReplicasTest.AtOnce;
 import io.corduroy.server.cluster.LocalReplicasTest.StillLoop;
 import io.corduroy.server.partition.DiskThreads;
+import io.corduroy.server.partition.ReadMemory;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -23,7 +24,8 @@ import org.junit.jupiter.api.Test;
 class ReplicaDiskTest {
     private final SimulatedDisk simulated = new SimulatedDisk(1);
     private final StillLoop loop = new StillLoop();
-    private final DiskThreads threads = new DiskThreads(new AtOnce(), new AtOnce(), new AtOnce());
+    private final DiskThreads threads =
+            new DiskThreads(new AtOnce(), new AtOnce(), new AtOnce(), new ReadMemory(Long.MAX_VALUE));
     private final ReplicaDisk disk = new ReplicaDisk(1, simulated.storage(), () -> 7, threads, loop);
     private final List<String> told = new ArrayList<>();
 

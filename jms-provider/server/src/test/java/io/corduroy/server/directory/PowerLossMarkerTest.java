@@ -36,7 +36,7 @@ final class PowerLossMarkerTest {
         NodeConfig config = NodeConfig.defaults().with("node.data", directory.toString(), "test");
         Node.start(config).close();
         try (OfflineNode node = OfflineNode.open(config)) {
-            node.foundCluster();
+            node.foundCluster(false);
         }
         storage = FileStorage.open(directory);
         mark = new PowerLossMarker(storage, NodeLogs.offlineReplicas(storage, NodeIdentity.read(storage), config));

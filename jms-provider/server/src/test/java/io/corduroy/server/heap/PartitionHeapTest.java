@@ -92,7 +92,7 @@ class PartitionHeapTest {
         NodeConfig given = NodeConfig.defaults().withAssignment("log.segment-size=8MiB");
         Storage storage = MemoryStorage.create("test", 256 * MIB);
         NodeIdentity.establish(storage, given);
-        try (DiskThreads disks = DiskThreads.start("test");
+        try (DiskThreads disks = DiskThreads.start("test", Heap.ofProcess());
                 Loops loops = Loops.start("test", 1)) {
             NodePartitions host =
                     new NodePartitions(given, NodeIdentity.read(storage), storage, loops, disks, () -> 1_000);

@@ -11,6 +11,7 @@ import io.corduroy.server.cluster.ClusterHealth.ReplicaState;
 import io.corduroy.server.config.ConfigException;
 import io.corduroy.server.config.NodeConfig;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
@@ -40,6 +41,6 @@ class NodeHttpTest {
     private static ClusterHealth health(OptionalInt leader, ReplicaState own) {
         List<ReplicaHealth> replicas = List.of(new ReplicaHealth(1, own, OptionalLong.empty()));
         return new ClusterHealth(
-                List.of(new PartitionHealth(0, leader, replicas), new PartitionHealth(1, leader, replicas)));
+                List.of(new PartitionHealth(0, leader, replicas), new PartitionHealth(1, leader, replicas)), Map.of());
     }
 }

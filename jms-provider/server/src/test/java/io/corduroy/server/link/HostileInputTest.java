@@ -8,6 +8,7 @@ import io.corduroy.protocol.frame.ClientFrame.Attach;
 import io.corduroy.protocol.frame.Frame;
 import io.corduroy.protocol.frame.ServerFrame.Attached;
 import io.corduroy.protocol.frame.ServerFrame.Welcome;
+import io.corduroy.server.heap.Heap;
 import io.corduroy.server.login.Authenticator;
 import io.corduroy.transport.LinkOptions;
 import io.corduroy.transport.TcpListener;
@@ -60,7 +61,7 @@ class HostileInputTest {
                 100,
                 5_000,
                 false);
-        acceptor = new ClientAcceptor(context, 100);
+        acceptor = new ClientAcceptor(context, 100, Heap.ofProcess());
         LinkOptions options =
                 LinkOptions.defaults().withHandshake(300, 16 * 1024).withLingerMs(200);
         impatient = new TcpTransport<Frame>(codec, options)

@@ -20,6 +20,7 @@ import io.corduroy.protocol.frame.ServerFrame.Welcome;
 import io.corduroy.protocol.value.ErrorCode;
 import io.corduroy.protocol.value.InvalidArgumentException;
 import io.corduroy.protocol.value.ProtocolVersion;
+import io.corduroy.server.heap.Heap;
 import io.corduroy.server.login.Authenticator;
 import io.corduroy.transport.InVmTransport;
 import io.corduroy.transport.LinkOptions;
@@ -76,7 +77,7 @@ class ServerLinkTest {
                 100,
                 5_000,
                 false);
-        acceptor = new ClientAcceptor(context, maxConnections);
+        acceptor = new ClientAcceptor(context, maxConnections, Heap.ofProcess());
         listener = new TcpTransport<Frame>(codec, OPTIONS)
                 .listen(loops, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), acceptor::acceptTcp);
         inVm = new InVmTransport<>(codec, OPTIONS);

@@ -14,6 +14,7 @@ import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.value.ClientInstanceId;
 import io.corduroy.protocol.value.ProtocolVersion;
+import io.corduroy.server.heap.Heap;
 import io.corduroy.transport.loop.Loops;
 import java.lang.reflect.Proxy;
 import java.util.List;
@@ -32,7 +33,7 @@ class BackupHoldTest {
             new ClientInstanceId(1, 2), "", "", "", false, true, "test", "peer", ProtocolVersion.NEWEST, Set.of());
 
     private final Loops loops = Loops.start("test", 1);
-    private final DiskThreads disks = DiskThreads.start("test");
+    private final DiskThreads disks = DiskThreads.start("test", Heap.ofProcess());
     private final PartitionRouter router = new PartitionRouter(1, Optional.empty());
     private final PartitionRunner runner =
             new PartitionRunner(1, loops.next(), disks, router, System::currentTimeMillis);

@@ -21,7 +21,7 @@ class DiskThreadsTest {
         CountDownLatch done = new CountDownLatch(1);
         Semaphore disk = new Semaphore(0);
         List<String> events = new CopyOnWriteArrayList<>();
-        try (DiskThreads threads = DiskThreads.start("test")) {
+        try (DiskThreads threads = DiskThreads.start("test", Heap.ofProcess())) {
             for (int partition = 1; partition <= PARTITIONS; partition++) {
                 threads.flush().forPartition(partition).submit(() -> {
                     flushing.countDown();
@@ -29,7 +29,7 @@ class DiskThreadsTest {
                     events.add("flushed");
                 });
             }
-            threads.whenDone(() -> {
+            threads.whenDone(0, () -> {
                 events.add("done");
                 done.countDown();
             });

@@ -10,6 +10,7 @@ import io.corduroy.log.OpenedLog;
 import io.corduroy.log.PartitionLog;
 import io.corduroy.log.storage.MemoryStorage;
 import io.corduroy.log.storage.Storage;
+import io.corduroy.server.heap.Heap;
 import io.corduroy.transport.loop.Loops;
 import java.nio.ByteBuffer;
 import java.util.Optional;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.Test;
 /** A node can win an election while it shuts down, just before it closes the links to its peers. */
 class PartitionStopTest {
     private final Loops loops = Loops.start("test", 1);
-    private final DiskThreads disks = DiskThreads.start("test");
+    private final DiskThreads disks = DiskThreads.start("test", Heap.ofProcess());
     private final PartitionRunner runner = new PartitionRunner(
             1, loops.next(), disks, new PartitionRouter(1, Optional.empty()), System::currentTimeMillis);
 

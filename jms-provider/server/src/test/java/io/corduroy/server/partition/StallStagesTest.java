@@ -11,6 +11,7 @@ import io.corduroy.log.PartitionLog;
 import io.corduroy.log.storage.LogFile;
 import io.corduroy.log.storage.MemoryStorage;
 import io.corduroy.log.storage.Storage;
+import io.corduroy.server.heap.Heap;
 import io.corduroy.server.metrics.StallSnapshot;
 import io.corduroy.server.metrics.StallStage;
 import io.corduroy.transport.loop.Loops;
@@ -33,7 +34,7 @@ class StallStagesTest {
     private static final long DELAY_MS = 30;
 
     private final Loops loops = Loops.start("test", 1);
-    private final DiskThreads disks = DiskThreads.start("test");
+    private final DiskThreads disks = DiskThreads.start("test", Heap.ofProcess());
     private final PartitionRouter router = new PartitionRouter(1, Optional.empty());
     private final PartitionRunner runner =
             new PartitionRunner(1, loops.next(), disks, router, System::currentTimeMillis);

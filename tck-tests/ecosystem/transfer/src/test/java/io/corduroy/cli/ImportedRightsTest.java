@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.security.auth.UserPrincipal;
 import io.corduroy.broker.access.AccessPolicy;
+import io.corduroy.broker.access.LoginTable;
 import io.corduroy.broker.access.Permissions;
 import io.corduroy.broker.access.Right;
 import io.corduroy.broker.access.Subject;
@@ -167,7 +168,8 @@ class ImportedRightsTest {
                 .flatMap(grant -> Stream.of(grant.group(1).split(",", -1))
                         .map(right -> new AccessPolicy.Entry("user:u", right, grant.group(2))))
                 .toList();
-        Permissions ours = new AccessPolicy(1, true, entries).permissionsOf(new Subject("u", Set.of(), false));
+        Permissions ours =
+                new AccessPolicy(1, true, entries, LoginTable.NONE).permissionsOf(new Subject("u", Set.of(), false));
         boolean lossReported =
                 result.findings().stream().anyMatch(finding -> finding.note().contains("declared"));
         for (String text : NAMES) {

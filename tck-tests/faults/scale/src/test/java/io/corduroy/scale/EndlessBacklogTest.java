@@ -9,6 +9,7 @@ import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.lane.LaneImage;
 import io.corduroy.broker.lane.LaneMemory;
 import io.corduroy.broker.lane.LaneProgress;
+import io.corduroy.broker.tuning.Tuning;
 import io.corduroy.log.CheckpointState;
 import io.corduroy.log.CheckpointTask;
 import io.corduroy.log.LogConfig;
@@ -168,7 +169,7 @@ class EndlessBacklogTest {
     }
 
     private void fill() {
-        memory = new LaneMemory(ALLOWED_BYTES, 4_096, log::read);
+        memory = new LaneMemory(ALLOWED_BYTES, 4_096, Tuning.DEFAULTS, log::read);
         Lane lane = new Lane(memory);
         LaneProgress progress = new LaneProgress(lane, 0, 0);
         Positions positions = new Positions();
@@ -188,7 +189,7 @@ class EndlessBacklogTest {
         long startNs = System.nanoTime();
         OpenedLog opened = PartitionLog.open(storage, LogConfig.durable());
         log = opened.log();
-        memory = new LaneMemory(ALLOWED_BYTES, 4_096, log::read);
+        memory = new LaneMemory(ALLOWED_BYTES, 4_096, Tuning.DEFAULTS, log::read);
         Lane lane = new Lane(memory);
         opened.restore(entry -> lane.restore(entry.get() == 1, entry));
         say("restored in %.1f s", secondsSince(startNs));

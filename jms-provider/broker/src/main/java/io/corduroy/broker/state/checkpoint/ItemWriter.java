@@ -23,15 +23,6 @@ public abstract class ItemWriter {
 
     public final Tuning tuning;
 
-    /** A writer of items that every state version has. */
-    ItemWriter() {
-        this(1);
-    }
-
-    protected ItemWriter(int version) {
-        this(version, Tuning.DEFAULTS);
-    }
-
     protected ItemWriter(int version, Tuning tuning) {
         this.version = version;
         this.tuning = tuning;

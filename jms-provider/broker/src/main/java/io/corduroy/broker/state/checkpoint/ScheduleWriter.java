@@ -3,6 +3,7 @@ package io.corduroy.broker.state.checkpoint;
 import io.corduroy.broker.record.Varints;
 import io.corduroy.broker.schedule.DelayedMessage;
 import io.corduroy.broker.schedule.ScheduleImage;
+import io.corduroy.broker.tuning.Tuning;
 import io.corduroy.log.CheckpointState.Sink;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -14,7 +15,7 @@ public final class ScheduleWriter extends ItemWriter {
     private final Sink sink;
 
     private ScheduleWriter(Sink sink, int version) {
-        super(version);
+        super(version, Tuning.DEFAULTS);
         this.sink = sink;
     }
 

@@ -142,10 +142,4 @@ public final class DuplicateWindow {
     public int count() {
         return count;
     }
-
-    /** Whether a new ID would take more memory, instead of replacing an old one. */
-    public boolean wouldGrow(int destination, int most) {
-        IdRing ids = byDestination.get(destination);
-        return count < maxTotal && (ids == null || ids.size() < most);
-    }
 }

@@ -1,6 +1,7 @@
 package io.corduroy.broker.state.message;
 
 import io.corduroy.broker.collection.NumberMap;
+import io.corduroy.broker.index.LaneEntry;
 import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.record.RelocatedRecord;
 import io.corduroy.log.RecordBatch;
@@ -33,14 +34,11 @@ public final class LargeMessages {
     /** The address of a message record. */
     public record Address(long position, int recordIndex) {}
 
-    /** A lane entry that references a large message. */
-    public record Entry(int destination, int lane, long sequence) {}
-
     /** The references to one address of a large message's record. */
     public static final class Reference {
         public final Address address;
         final LargeMessage message;
-        public final List<Entry> entries = new ArrayList<>(1);
+        public final List<LaneEntry> entries = new ArrayList<>(1);
         /** Sends of transactions and scheduled messages. */
         public int others;
 
@@ -224,7 +222,7 @@ public final class LargeMessages {
     void onEntry(long position, int recordIndex, int destination, int lane, long sequence) {
         Reference reference = find(position, recordIndex);
         if (reference != null) {
-            reference.entries.add(new Entry(destination, lane, sequence));
+            reference.entries.add(new LaneEntry(destination, lane, sequence));
         }
     }
 
@@ -232,7 +230,7 @@ public final class LargeMessages {
     void onEntryGone(long position, int recordIndex, int destination, int lane, long sequence) {
         Reference reference = find(position, recordIndex);
         if (reference != null) {
-            reference.entries.remove(new Entry(destination, lane, sequence));
+            reference.entries.remove(new LaneEntry(destination, lane, sequence));
             removeIfUnused(reference);
         }
     }
@@ -270,7 +268,7 @@ public final class LargeMessages {
         if (reference != null) {
             refer(new Address(position, recordIndex), reference.message)
                     .entries
-                    .add(new Entry(destination, lane, sequence));
+                    .add(new LaneEntry(destination, lane, sequence));
             onEntryGone(oldPosition, oldRecordIndex, destination, lane, sequence);
         }
     }
@@ -314,7 +312,7 @@ public final class LargeMessages {
      */
     public @Nullable LargeMessage of(long position, int recordIndex, int destination, int lane, long sequence) {
         Reference reference = find(position, recordIndex);
-        return reference == null || !reference.entries.contains(new Entry(destination, lane, sequence))
+        return reference == null || !reference.entries.contains(new LaneEntry(destination, lane, sequence))
                 ? null
                 : reference.message;
     }

@@ -1,5 +1,6 @@
 package io.corduroy.broker.state.message;
 
+import io.corduroy.broker.index.LaneEntry;
 import io.corduroy.broker.record.BodyChunkRecord;
 import io.corduroy.broker.record.KafkaBatchRecord;
 import io.corduroy.broker.record.MessageRecord;
@@ -40,7 +41,7 @@ public final class LostBodies {
 
     private record Chunk(long position, int recordIndex, int lengthBytes) {}
 
-    private record Orphan(LargeMessages.Entry entry, long position, int recordIndex, Send send, int chunks) {}
+    private record Orphan(LaneEntry entry, long position, int recordIndex, Send send, int chunks) {}
 
     public LostBodies(PartitionLog log, LargeMessages large) {
         this.log = log;
@@ -48,7 +49,7 @@ public final class LostBodies {
     }
 
     /** Notes an entry if it is that of a large message and has no body. */
-    public void examine(LargeMessages.Entry entry, long position, int recordIndex) {
+    public void examine(LaneEntry entry, long position, int recordIndex) {
         if (large.of(position, recordIndex, entry.destination(), entry.lane(), entry.sequence()) != null) {
             return;
         }
@@ -66,17 +67,17 @@ public final class LostBodies {
     }
 
     /** Gives the noted entries their bodies, and returns those whose chunks are no longer all in the log. */
-    public List<LargeMessages.Entry> restore() {
+    public List<LaneEntry> restore() {
         if (!orphans.isEmpty()) {
             log.segments().forEach(this::search);
         }
-        List<LargeMessages.Entry> lost = new ArrayList<>();
+        List<LaneEntry> lost = new ArrayList<>();
         for (Orphan each : orphans) {
             LargeMessage body = bodyOf(each);
             if (body == null) {
                 lost.add(each.entry);
             } else {
-                List<LargeMessages.Entry> entries = large.restore(body, each.position, each.recordIndex).entries;
+                List<LaneEntry> entries = large.restore(body, each.position, each.recordIndex).entries;
                 if (!entries.contains(each.entry)) {
                     entries.add(each.entry);
                 }

@@ -3,6 +3,7 @@ package io.corduroy.broker.state.checkpoint;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.broker.record.Varints;
+import io.corduroy.broker.tuning.Tuning;
 import java.nio.ByteBuffer;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -11,7 +12,7 @@ class ItemWriterTest {
 
     @Test
     void itemsWithLongTextsTakeLittleMoreHeapThanTheirBytes() {
-        ItemWriter writer = new ItemWriter() {};
+        ItemWriter writer = new ItemWriter(1, Tuning.DEFAULTS) {};
         String name = "s".repeat(65_000);
 
         for (int i = 0; i < 100; i++) {

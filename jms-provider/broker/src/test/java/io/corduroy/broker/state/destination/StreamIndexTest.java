@@ -24,7 +24,7 @@ class StreamIndexTest {
         for (long offset = 0; offset < end; offset++) {
             index.onAppended(offset, 10 * offset, MIB, 0);
         }
-        ItemWriter writer = new ItemWriter(2) {};
+        ItemWriter writer = new ItemWriter(2, Tuning.DEFAULTS) {};
         index.write(writer, 7);
         StreamIndex restored = new StreamIndex(Tuning.DEFAULTS);
         for (ByteBuffer entry : writer.takeEntries()) {
@@ -52,7 +52,7 @@ class StreamIndexTest {
     void writesTheGoldenBytes() {
         index.onDeferred(9);
         index.onAppended(3, 5, 100, 0);
-        ItemWriter writer = new ItemWriter(2) {};
+        ItemWriter writer = new ItemWriter(2, Tuning.DEFAULTS) {};
 
         index.write(writer, 7);
 
@@ -74,8 +74,8 @@ class StreamIndexTest {
                 singles.onAppended(offset++, timestampMs, bytes, 0);
             }
         }
-        ItemWriter found = new ItemWriter(2) {};
-        ItemWriter expected = new ItemWriter(2) {};
+        ItemWriter found = new ItemWriter(2, Tuning.DEFAULTS) {};
+        ItemWriter expected = new ItemWriter(2, Tuning.DEFAULTS) {};
 
         index.write(found, 7);
         singles.write(expected, 7);

@@ -6,6 +6,7 @@ import io.corduroy.broker.record.BatchRecord;
 import io.corduroy.broker.record.Varints;
 import io.corduroy.broker.state.checkpoint.ItemType;
 import io.corduroy.broker.state.checkpoint.ItemWriter;
+import io.corduroy.broker.tuning.Tuning;
 import io.corduroy.protocol.destination.QueueLayout;
 import io.corduroy.protocol.group.GroupOffset;
 import io.corduroy.protocol.group.GroupWriter;
@@ -87,7 +88,7 @@ class PackedStatePropertyTest {
     }
 
     private static ProducerRow readBack(ProducerRow row) {
-        ItemWriter items = new ItemWriter(ItemType.VERSION) {};
+        ItemWriter items = new ItemWriter(ItemType.VERSION, Tuning.DEFAULTS) {};
         row.write(items);
         ByteBuffer item = items.takeEntries().get(0);
         assertThat(Varints.getInt(item)).isEqualTo(ItemType.PRODUCER_ROW);

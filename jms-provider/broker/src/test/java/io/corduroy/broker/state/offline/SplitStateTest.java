@@ -2,6 +2,7 @@ package io.corduroy.broker.state.offline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.broker.lane.LaneMemory;
 import io.corduroy.broker.limit.MemoryLimits;
 import io.corduroy.broker.record.BatchRecord;
 import io.corduroy.broker.record.ClusterLevel;
@@ -12,6 +13,7 @@ import io.corduroy.broker.state.StateReader;
 import io.corduroy.broker.state.checkpoint.ItemWriter;
 import io.corduroy.broker.state.kafka.ProducerStates;
 import io.corduroy.broker.state.message.LiveRecordCounter;
+import io.corduroy.broker.tuning.Tuning;
 import io.corduroy.log.LogConfig;
 import io.corduroy.log.PartitionLog;
 import io.corduroy.log.sim.SimulatedDisk;
@@ -47,7 +49,7 @@ class SplitStateTest {
             @Override
             public void removeLive(long batchPosition) {}
         };
-        return new PartitionState(ignored, ignored);
+        return new PartitionState(ignored, ignored, LaneMemory.unlimited());
     }
 
     private PartitionState restored() {
@@ -72,7 +74,7 @@ class SplitStateTest {
     @Test
     void theRecordAndItsItemsKeepTheirFormat() {
         PartitionState read = empty();
-        ItemWriter items = new ItemWriter(6) {};
+        ItemWriter items = new ItemWriter(6, Tuning.DEFAULTS) {};
 
         new StateReader(read).accept(bytes(SPLIT + ELSEWHERE));
         after(SECOND).split().write(items);

@@ -3,6 +3,7 @@ package io.corduroy.kafka.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.broker.access.AccessPolicy;
+import io.corduroy.broker.access.LoginTable;
 import io.corduroy.kafka.api.ApiTable;
 import io.corduroy.kafka.api.Call;
 import io.corduroy.kafka.api.MemoryBudget;
@@ -84,7 +85,8 @@ class KafkaConnectionTest {
 
     @Test
     void aProduceThatWaitsForItsRateLimitLosesIt() {
-        access.offer(new AccessPolicy(1, true, List.of(new AccessPolicy.Entry("anonymous", "rate", "1"))));
+        access.offer(
+                new AccessPolicy(1, true, List.of(new AccessPolicy.Entry("anonymous", "rate", "1")), LoginTable.NONE));
 
         stall(new ProduceRequestData().setAcks((short) -1));
 
@@ -304,7 +306,8 @@ class KafkaConnectionTest {
                         BUDGET_BYTES,
                         0,
                         false),
-                10);
+                10,
+                Heap.ofProcess());
         acceptor.limitWith(access);
         return new ListenerContext(
                 NodeConfig.defaults(),

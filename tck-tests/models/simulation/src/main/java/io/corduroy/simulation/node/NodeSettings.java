@@ -10,6 +10,7 @@ import io.corduroy.protocol.codec.ProtocolCodec;
 import io.corduroy.protocol.destination.DestinationSettings;
 import io.corduroy.protocol.destination.MetadataImage;
 import io.corduroy.protocol.value.InvalidArgumentException;
+import io.corduroy.server.heap.Heap;
 import io.corduroy.server.link.ClientAcceptor;
 import io.corduroy.server.link.GrowingPartitions;
 import io.corduroy.server.link.LinkContext;
@@ -122,6 +123,6 @@ public record NodeSettings(
                 CHUNK_BYTES,
                 0,
                 false);
-        return new ClientAcceptor(context, MOST_LINKS);
+        return new ClientAcceptor(context, MOST_LINKS, Heap.ofProcess());
     }
 }

@@ -1,8 +1,8 @@
 package io.corduroy.simulation.node;
 
-import io.corduroy.broker.LogName;
 import io.corduroy.broker.PartitionEngine;
 import io.corduroy.broker.PartitionMessage;
+import io.corduroy.broker.port.LogKind;
 import io.corduroy.log.Admission;
 import io.corduroy.log.FlushTask;
 import io.corduroy.log.PartitionLog;
@@ -93,7 +93,7 @@ final class StandalonePartition extends WatchedPartition {
     }
 
     @Override
-    public void submitFlush(LogName name, FlushTask task) {
+    public void submitFlush(LogKind name, FlushTask task) {
         if (!node.mutant.confirmsBeforeFlush()) {
             super.submitFlush(name, task);
             return;

@@ -1,9 +1,9 @@
 package io.corduroy.simulation.node;
 
-import io.corduroy.broker.LogName;
 import io.corduroy.broker.PartitionEngine;
 import io.corduroy.broker.PartitionMessage;
 import io.corduroy.broker.PartitionShell;
+import io.corduroy.broker.port.LogKind;
 import io.corduroy.broker.state.HeapFootprint;
 import io.corduroy.log.CheckpointTask;
 import io.corduroy.log.FlushTask;
@@ -85,7 +85,7 @@ public final class StateComparison {
     /** A shell without effects, since only the engine's state is needed. */
     private static final class NoOpShell implements PartitionShell {
         @Override
-        public void submitFlush(LogName log, FlushTask task) {}
+        public void submitFlush(LogKind log, FlushTask task) {}
 
         @Override
         public Optional<KafkaBatchDecoder> kafkaDecoder() {
@@ -93,13 +93,13 @@ public final class StateComparison {
         }
 
         @Override
-        public void submitRead(LogName log, ReadTask task) {}
+        public void submitRead(LogKind log, ReadTask task) {}
 
         @Override
         public void submitCheckpoint(CheckpointTask task) {}
 
         @Override
-        public void submitMaintenance(LogName log, MaintenanceTask task) {}
+        public void submitMaintenance(LogKind log, MaintenanceTask task) {}
 
         @Override
         public void send(ClientInstanceId client, ServerFrame frame) {}

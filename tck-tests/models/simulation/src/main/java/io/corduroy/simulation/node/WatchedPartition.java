@@ -1,9 +1,9 @@
 package io.corduroy.simulation.node;
 
-import io.corduroy.broker.LogName;
 import io.corduroy.broker.PartitionMessage;
 import io.corduroy.broker.PartitionShell;
 import io.corduroy.broker.port.Forwarder;
+import io.corduroy.broker.port.LogKind;
 import io.corduroy.log.CheckpointTask;
 import io.corduroy.log.FlushTask;
 import io.corduroy.log.MaintenanceTask;
@@ -219,7 +219,7 @@ public abstract class WatchedPartition implements PartitionAcceptor, PartitionSh
     }
 
     @Override
-    public void submitFlush(LogName log, FlushTask task) {
+    public void submitFlush(LogKind log, FlushTask task) {
         if (task.fsyncs()) {
             totals.count("fsyncs of logs");
         }
@@ -232,7 +232,7 @@ public abstract class WatchedPartition implements PartitionAcceptor, PartitionSh
     }
 
     @Override
-    public void submitRead(LogName log, ReadTask task) {
+    public void submitRead(LogKind log, ReadTask task) {
         totals.count(task.decodes() ? "Kafka batches decoded" : "reads");
         runner.submitRead(log, task);
     }
@@ -244,7 +244,7 @@ public abstract class WatchedPartition implements PartitionAcceptor, PartitionSh
     }
 
     @Override
-    public void submitMaintenance(LogName log, MaintenanceTask task) {
+    public void submitMaintenance(LogKind log, MaintenanceTask task) {
         runner.submitMaintenance(log, task);
     }
 

@@ -7,6 +7,7 @@ import io.corduroy.server.link.ClientAcceptor;
 import io.corduroy.server.partition.DiskTasks;
 import io.corduroy.server.partition.DiskThreads;
 import io.corduroy.server.partition.PartitionRouter;
+import io.corduroy.server.partition.ReadMemory;
 import io.corduroy.server.partition.StripedDiskTasks;
 import io.corduroy.simulation.network.LinkEnd;
 import io.corduroy.simulation.network.SimulatedLink;
@@ -162,7 +163,8 @@ public abstract class SimulatedProcess implements AdminDesk {
         return new DiskThreads(
                 new StripedDiskTasks(flushing),
                 new SimulatedDiskThread(this, false),
-                new SimulatedDiskThread(this, true));
+                new SimulatedDiskThread(this, true),
+                new ReadMemory(Long.MAX_VALUE));
     }
 
     /** Consecutive numbers take the loops in turn. */

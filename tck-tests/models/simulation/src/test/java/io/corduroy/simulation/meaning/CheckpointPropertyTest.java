@@ -11,6 +11,7 @@ import io.corduroy.simulation.world.Sizes;
 import io.corduroy.simulation.world.Thresholds;
 import io.corduroy.simulation.world.World;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -77,7 +78,7 @@ class CheckpointPropertyTest {
         RandomRecords out = new RandomRecords(twins, chance, 16);
         RandomSends sends = new RandomSends(out);
         sends.attach();
-        out.add(out.writer.destinationCreated(new DestinationName(DestinationName.Kind.QUEUE, "queue"), 0));
+        out.add(out.writer.destinationCreated(new DestinationName(DestinationName.Kind.QUEUE, "queue"), 0, Map.of()));
         out.flush();
         Destination queue = out.anyQueue().orElseThrow();
         while (queue.laneIfPresent(4) == null) {
