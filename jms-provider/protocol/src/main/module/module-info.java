@@ -8,7 +8,7 @@ module io.corduroy.protocol {
             io.corduroy.gateway, io.corduroy.http, io.corduroy.kafka, io.corduroy.server;
     exports io.corduroy.protocol.codec to
             io.corduroy.client, io.corduroy.client.engine, io.corduroy.client.javax, io.corduroy.gateway,
-            io.corduroy.server;
+            io.corduroy.openwire, io.corduroy.server;
     exports io.corduroy.protocol.consumer to
             io.corduroy.broker, io.corduroy.client, io.corduroy.client.engine, io.corduroy.client.javax,
             io.corduroy.gateway, io.corduroy.http;

@@ -18,7 +18,6 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.read.ListAppender;
-import io.corduroy.artemis.wire.CoreResponse;
 import io.corduroy.harness.ArtemisClient;
 import io.corduroy.harness.ArtemisClient.Packet;
 import io.corduroy.harness.CorePackets;
@@ -182,7 +181,7 @@ class BadInputTest extends CoreFixture {
 
             assertThat(client.readToEnd())
                     .extracting(ArtemisClient.Packet::type)
-                    .endsWith(new CoreResponse.Disconnect().type());
+                    .endsWith(11); // Disconnect
         }
     }
 

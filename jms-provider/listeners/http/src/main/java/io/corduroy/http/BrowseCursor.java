@@ -9,7 +9,8 @@ import io.corduroy.client.engine.Nothing;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.consumer.ConsumerOptions;
 import io.corduroy.protocol.destination.SubscriptionSpec;
-import io.corduroy.protocol.frame.ClientFrame;
+import io.corduroy.protocol.destination.SubscriptionSpec.Kind;
+import io.corduroy.protocol.frame.ClientFrame.OpenConsumer.Mode;
 import io.corduroy.server.admin.BlockingClient;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -22,7 +23,7 @@ import java.util.concurrent.TimeUnit;
 
 /** One pass over a destination's messages. One thread at a time. */
 final class BrowseCursor implements AutoCloseable {
-    private static final int SESSION = 1;
+    static final int SESSION = 1;
     private static final int CONSUMER = 1;
 
     /** A browser's first credit is spent before the size of the messages is known. Reads of a stream are limited in bytes. */
@@ -47,7 +48,24 @@ final class BrowseCursor implements AutoCloseable {
     private boolean open;
     private boolean atEnd;
 
-    record Query(DestinationName destination, String selector, boolean retained, ConsumerOptions options) {}
+    record Query(DestinationName destination, String selector, boolean retained, ConsumerOptions options) {
+        ConsumerSpec browser(int consumerId, int prefetch, int prefetchBytes, ConsumerOptions shown) {
+            boolean queue = destination.kind().isQueue();
+            SubscriptionSpec subscription =
+                    queue ? SubscriptionSpec.OF_QUEUE : new SubscriptionSpec(Kind.UNSHARED, "", "", false);
+            Mode mode = queue && !retained ? Mode.BROWSE : Mode.BROWSE_RETAINED;
+            return new ConsumerSpec(
+                    consumerId,
+                    SESSION,
+                    destination,
+                    subscription,
+                    selector,
+                    mode,
+                    prefetch,
+                    prefetchBytes,
+                    shown.map());
+        }
+    }
 
     BrowseCursor(BlockingClient client, Query query, long maxBytes) {
         this.client = client;
@@ -96,19 +114,8 @@ final class BrowseCursor implements AutoCloseable {
     private void openBrowser() {
         // Fails if the destination is missing; opening the browser would create it.
         PendingResult.<Integer>call(client, (engine, done) -> engine.openDestination(query.destination(), false, done));
-        boolean queue = query.destination().kind().isQueue();
-        ConsumerSpec spec = new ConsumerSpec(
-                CONSUMER,
-                SESSION,
-                query.destination(),
-                queue ? SubscriptionSpec.OF_QUEUE : new SubscriptionSpec(SubscriptionSpec.Kind.UNSHARED, "", "", false),
-                query.selector(),
-                queue && !query.retained()
-                        ? ClientFrame.OpenConsumer.Mode.BROWSE
-                        : ClientFrame.OpenConsumer.Mode.BROWSE_RETAINED,
-                query.options().start().isEmpty() ? PREFETCH : STREAM_PREFETCH,
-                PREFETCH_BYTES,
-                query.options().map());
+        int prefetch = query.options().start().isEmpty() ? PREFETCH : STREAM_PREFETCH;
+        ConsumerSpec spec = query.browser(CONSUMER, prefetch, PREFETCH_BYTES, query.options());
         PendingResult.<Nothing>call(client, (engine, done) -> {
             engine.openSession(SESSION);
             engine.start();

@@ -2,6 +2,7 @@ package io.corduroy.http;
 
 import io.corduroy.broker.access.Right;
 import io.corduroy.client.engine.routing.ForeignSelector;
+import io.corduroy.http.RequestFields.Field;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.consumer.ConsumerOptions;
 import io.corduroy.protocol.destination.QueueLayout;
@@ -21,20 +22,18 @@ import java.util.concurrent.TimeUnit;
 
 /** Pages through a backlog. The browser stays open between pages, so every page costs the same. */
 final class MessageBrowsing implements AutoCloseable {
-    static final List<RequestFields.Field> FIELDS = List.of(
-            new RequestFields.Field("name", "string", "Name of the queue or topic."),
-            new RequestFields.Field("kind", "string", "queue (default) or topic."),
-            new RequestFields.Field("selector", "string", "Only messages that match this JMS selector."),
-            new RequestFields.Field(
-                    "retained", "boolean", "Include in-flight and retained messages. Always so for a topic."),
-            new RequestFields.Field(
+    static final List<Field> FIELDS = List.of(
+            new Field("name", "string", "Name of the queue or topic."),
+            new Field("kind", "string", "queue (default) or topic."),
+            new Field("selector", "string", "Only messages that match this JMS selector."),
+            new Field("retained", "boolean", "Include in-flight and retained messages. Always so for a topic."),
+            new Field(
                     "delayed", "boolean", "Only a queue's delayed messages, by due time within each queue partition."),
-            new RequestFields.Field("newest-first", "boolean", "Start with the newest message, whatever its priority."),
-            new RequestFields.Field("from", "string", "Read a stream from " + StreamStart.ALLOWED + "."),
-            new RequestFields.Field(
-                    "stream-partition", "integer", "Read only this partition of a stream, counted from 0."),
-            new RequestFields.Field("count", "integer", "Maximum number of messages, up to 100. Default: 25."),
-            new RequestFields.Field(
+            new Field("newest-first", "boolean", "Start with the newest message, whatever its priority."),
+            new Field("from", "string", "Read a stream from " + StreamStart.ALLOWED + "."),
+            new Field("stream-partition", "integer", "Read only this partition of a stream, counted from 0."),
+            new Field("count", "integer", "Maximum number of messages, up to 100. Default: 25."),
+            new Field(
                     "cursor",
                     "string",
                     "From the previous page, with the same arguments. Valid once, on this node, for five minutes."));

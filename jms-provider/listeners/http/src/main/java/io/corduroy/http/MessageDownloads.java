@@ -5,6 +5,7 @@ import io.corduroy.client.compression.Algorithm;
 import io.corduroy.client.compression.CompressedBody;
 import io.corduroy.client.engine.Delivery;
 import io.corduroy.client.engine.Failure;
+import io.corduroy.http.RequestFields.Field;
 import io.corduroy.http.transport.BodyStream;
 import io.corduroy.http.transport.Response;
 import io.corduroy.protocol.DestinationName;
@@ -33,11 +34,11 @@ import java.util.concurrent.TimeUnit;
 
 /** Streams the whole body of a browsed message. It is found by its address, so neither backlog nor size affects the memory needed. */
 final class MessageDownloads {
-    static final List<RequestFields.Field> FIELDS = List.of(
-            new RequestFields.Field("name", "string", "Name of the queue or topic."),
-            new RequestFields.Field("kind", "string", "queue (default) or topic."),
-            new RequestFields.Field("id", "string", "From the message's row in a browse response."),
-            new RequestFields.Field("address", "string", "From the same row."));
+    static final List<Field> FIELDS = List.of(
+            new Field("name", "string", "Name of the queue or topic."),
+            new Field("kind", "string", "queue (default) or topic."),
+            new Field("id", "string", "From the message's row in a browse response."),
+            new Field("address", "string", "From the same row."));
     private static final Set<BodyType> TYPES = Set.of(BodyType.TEXT, BodyType.BYTES, BodyType.OBJECT);
     private static final int PART_BYTES = 64 << 10;
     private static final long FIND_MS = 30_000;

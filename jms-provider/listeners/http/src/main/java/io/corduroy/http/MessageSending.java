@@ -10,6 +10,7 @@ import io.corduroy.client.engine.SendCompletion;
 import io.corduroy.client.engine.SendRequest;
 import io.corduroy.client.message.VendorProperties;
 import io.corduroy.client.send.ScheduleProperties;
+import io.corduroy.http.RequestFields.Field;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.destination.Origin;
 import io.corduroy.protocol.message.BodyType;
@@ -31,22 +32,22 @@ import java.util.concurrent.TimeUnit;
 
 /** Sends one message for an HTTP user and waits until it is confirmed. */
 final class MessageSending {
-    static final List<RequestFields.Field> FIELDS = List.of(
-            new RequestFields.Field("name", "string", "Name of the queue or topic."),
-            new RequestFields.Field("kind", "string", "queue (default) or topic."),
-            new RequestFields.Field("text", "string", "Body of a TextMessage."),
-            new RequestFields.Field(
+    static final List<Field> FIELDS = List.of(
+            new Field("name", "string", "Name of the queue or topic."),
+            new Field("kind", "string", "queue (default) or topic."),
+            new Field("text", "string", "Body of a TextMessage."),
+            new Field(
                     "properties",
                     "object",
                     "JSON object of strings, numbers and booleans, such as {\"region\": \"EU\"}."),
-            new RequestFields.Field("base64", "string", "Body of a BytesMessage, instead of text."),
-            new RequestFields.Field("correlation-id", "string", "JMSCorrelationID."),
-            new RequestFields.Field("type", "string", "JMSType."),
-            new RequestFields.Field("group", "string", "JMSXGroupID."),
-            new RequestFields.Field("priority", "integer", "0 to 9. Default: 4."),
-            new RequestFields.Field("non-persistent", "boolean", "The message does not survive a restart."),
-            new RequestFields.Field("ttl-ms", "integer", "Time to live in milliseconds. Default: unlimited."),
-            new RequestFields.Field("delay-ms", "integer", "Delivery delay in milliseconds."));
+            new Field("base64", "string", "Body of a BytesMessage, instead of text."),
+            new Field("correlation-id", "string", "JMSCorrelationID."),
+            new Field("type", "string", "JMSType."),
+            new Field("group", "string", "JMSXGroupID."),
+            new Field("priority", "integer", "0 to 9. Default: 4."),
+            new Field("non-persistent", "boolean", "The message does not survive a restart."),
+            new Field("ttl-ms", "integer", "Time to live in milliseconds. Default: unlimited."),
+            new Field("delay-ms", "integer", "Delivery delay in milliseconds."));
     private static final int SESSION = 1;
     private static final int SEQUENCE = 1;
     private static final long MAX_TIME_MS = TimeUnit.DAYS.toMillis(36_500);

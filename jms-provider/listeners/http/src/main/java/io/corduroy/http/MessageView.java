@@ -3,6 +3,7 @@ package io.corduroy.http;
 import io.corduroy.client.compression.Algorithm;
 import io.corduroy.client.compression.CompressedBody;
 import io.corduroy.client.engine.Delivery;
+import io.corduroy.http.RequestFields.Field;
 import io.corduroy.protocol.destination.Origin;
 import io.corduroy.protocol.message.BodyType;
 import io.corduroy.protocol.message.EncodedMessage;
@@ -20,6 +21,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -27,33 +29,33 @@ import org.jspecify.annotations.Nullable;
 
 /** A browsed message as JSON. Objects are never deserialized, and only the start of a body is decompressed. */
 final class MessageView {
-    static final List<RequestFields.Field> FIELDS = List.of(
-            new RequestFields.Field("id", "string", "JMSMessageID."),
-            new RequestFields.Field(
+    static final List<Field> FIELDS = List.of(
+            new Field("id", "string", "JMSMessageID."),
+            new Field(
                     "address", "string", "Names this message, for message/download and the argument messages. Opaque."),
-            new RequestFields.Field("timestamp", "string", "JMSTimestamp in ISO 8601."),
-            new RequestFields.Field("expires", "string", "JMSExpiration in ISO 8601."),
-            new RequestFields.Field("due", "string", "When a delayed message is due, in ISO 8601."),
-            new RequestFields.Field("priority", "integer", "JMSPriority."),
-            new RequestFields.Field("persistent", "boolean", "JMSDeliveryMode."),
-            new RequestFields.Field("deliveries", "integer", "JMSXDeliveryCount of the next delivery."),
-            new RequestFields.Field("partition", "integer", "Log partition that holds it."),
-            new RequestFields.Field("stream-partition", "integer", "Partition of the stream, counted from 0."),
-            new RequestFields.Field("offset", "integer", "Offset in the stream partition."),
-            new RequestFields.Field("origin", "string", "Destination that it was moved from."),
-            new RequestFields.Field("reason", "string", "Why it was moved."),
-            new RequestFields.Field("correlation-id", "string", "JMSCorrelationID."),
-            new RequestFields.Field("reply-to", "string", "JMSReplyTo."),
-            new RequestFields.Field("type", "string", "JMSType."),
-            new RequestFields.Field("group", "string", "JMSXGroupID."),
-            new RequestFields.Field("properties", "array", "Properties with their Java types; at most 1000."),
-            new RequestFields.Field("properties-omitted", "integer", "How many further properties there are, if any."),
-            new RequestFields.Field("body-type", "string", "none, text, bytes, map, stream or object."),
-            new RequestFields.Field("body-bytes", "integer", "Stored size of the body."),
-            new RequestFields.Field("truncated", "boolean", "Only the start of the body is shown, at most 64 KiB."),
-            new RequestFields.Field("text", "string", "A text body, or a map or stream with one entry per line."),
-            new RequestFields.Field("base64", "string", "Any other body."),
-            new RequestFields.Field("error", "string", "Why the message cannot be decoded."));
+            new Field("timestamp", "string", "JMSTimestamp in ISO 8601."),
+            new Field("expires", "string", "JMSExpiration in ISO 8601."),
+            new Field("due", "string", "When a delayed message is due, in ISO 8601."),
+            new Field("priority", "integer", "JMSPriority."),
+            new Field("persistent", "boolean", "JMSDeliveryMode."),
+            new Field("deliveries", "integer", "JMSXDeliveryCount of the next delivery."),
+            new Field("partition", "integer", "Log partition that holds it."),
+            new Field("stream-partition", "integer", "Partition of the stream, counted from 0."),
+            new Field("offset", "integer", "Offset in the stream partition."),
+            new Field("origin", "string", "Destination that it was moved from."),
+            new Field("reason", "string", "Why it was moved."),
+            new Field("correlation-id", "string", "JMSCorrelationID."),
+            new Field("reply-to", "string", "JMSReplyTo."),
+            new Field("type", "string", "JMSType."),
+            new Field("group", "string", "JMSXGroupID."),
+            new Field("properties", "array", "Properties with their Java types; at most 1000."),
+            new Field("properties-omitted", "integer", "How many further properties there are, if any."),
+            new Field("body-type", "string", "none, text, bytes, map, stream or object."),
+            new Field("body-bytes", "integer", "Stored size of the body."),
+            new Field("truncated", "boolean", "Only the start of the body is shown, at most 64 KiB."),
+            new Field("text", "string", "A text body, or a map or stream with one entry per line."),
+            new Field("base64", "string", "Any other body."),
+            new Field("error", "string", "Why the message cannot be decoded."));
     private static final int MAX_BODY_BYTES = 64 << 10;
     private static final int MAX_PROPERTIES = 1_000;
 
@@ -70,27 +72,17 @@ final class MessageView {
 
     static Map<String, Object> of(Delivery delivery, ByteBuffer bodyStart) {
         Origin origin = delivery.origin();
-        Map<String, Object> row = Json.object(
-                "id",
-                idOf(delivery),
-                "address",
-                delivery.address(idOf(delivery), false).toString(),
-                "timestamp",
-                time(delivery.timestampMs()),
-                "expires",
-                time(delivery.expirationMs()),
-                "priority",
-                delivery.sentPriority(),
-                "persistent",
-                delivery.sentPersistent(),
-                "deliveries",
-                delivery.deliveryCount(),
-                "partition",
-                delivery.partition(),
-                "origin",
-                origin.destination(),
-                "reason",
-                origin.reason());
+        Map<String, Object> row = new LinkedHashMap<>();
+        row.put("id", idOf(delivery));
+        row.put("address", delivery.address(idOf(delivery), false).toString());
+        row.put("timestamp", time(delivery.timestampMs()));
+        row.put("expires", time(delivery.expirationMs()));
+        row.put("priority", delivery.sentPriority());
+        row.put("persistent", delivery.sentPersistent());
+        row.put("deliveries", delivery.deliveryCount());
+        row.put("partition", delivery.partition());
+        row.put("origin", origin.destination());
+        row.put("reason", origin.reason());
         row.values().removeIf(""::equals);
         if (delivery.fromStream()) {
             row.put("stream-partition", delivery.streamPartition());

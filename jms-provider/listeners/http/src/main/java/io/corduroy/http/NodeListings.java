@@ -1,6 +1,7 @@
 package io.corduroy.http;
 
 import io.corduroy.broker.access.Right;
+import io.corduroy.http.RequestFields.Field;
 import io.corduroy.server.HttpService;
 import io.corduroy.server.admin.AdminAuthorizer.Caller;
 import io.corduroy.server.admin.NodeQueries;
@@ -14,15 +15,14 @@ import java.util.concurrent.TimeUnit;
 
 /** Lists what belongs to nodes and not to partitions: their disks and memory. */
 record NodeListings(HttpService.Context context, VerbExecutor commands) {
-    static final List<RequestFields.Field> RESOURCE_COLUMNS = List.of(
-            new RequestFields.Field("node", "string", "Node ID."),
-            new RequestFields.Field(
-                    "disk-free-bytes", "string", "Free space on the file system of the data directory."),
-            new RequestFields.Field("disk-total-bytes", "string", "Size of that file system."),
-            new RequestFields.Field("heap-used-bytes", "string", "Heap in use, including garbage."),
-            new RequestFields.Field("heap-max-bytes", "string", "Maximum heap."),
-            new RequestFields.Field("direct-bytes", "string", "Direct buffers, which are outside the heap."),
-            new RequestFields.Field("detail", "string", "Why a node has no metrics."));
+    static final List<Field> RESOURCE_COLUMNS = List.of(
+            new Field("node", "string", "Node ID."),
+            new Field("disk-free-bytes", "string", "Free space on the file system of the data directory."),
+            new Field("disk-total-bytes", "string", "Size of that file system."),
+            new Field("heap-used-bytes", "string", "Heap in use, including garbage."),
+            new Field("heap-max-bytes", "string", "Maximum heap."),
+            new Field("direct-bytes", "string", "Direct buffers, which are outside the heap."),
+            new Field("detail", "string", "Why a node has no metrics."));
 
     private static final long TIMEOUT_S = 10;
 

@@ -1,5 +1,6 @@
 package io.corduroy.http;
 
+import io.corduroy.http.RequestFields.Field;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.admin.AdminArgument;
 import io.corduroy.protocol.admin.AdminColumn;
@@ -121,19 +122,13 @@ final class OpenApi {
     }
 
     private static void add(
-            Map<String, Object> paths,
-            String key,
-            String summary,
-            Object body,
-            List<RequestFields.Field> query,
-            Object result) {
+            Map<String, Object> paths, String key, String summary, Object body, List<Field> query, Object result) {
         Map<String, Object> operation = operation(key, summary, query, result);
         operation.put("requestBody", Json.object("required", true, "content", content(body)));
         paths.put(Router.API + key.replace('.', '/'), Map.of("post", operation));
     }
 
-    private static Map<String, Object> operation(
-            String key, String summary, List<RequestFields.Field> query, Object result) {
+    private static Map<String, Object> operation(String key, String summary, List<Field> query, Object result) {
         List<?> parameters = query.stream()
                 .map(field -> Json.object(
                         "name",
@@ -165,14 +160,13 @@ final class OpenApi {
     }
 
     private static Map<String, Object> arguments(AdminVerb verb) {
-        List<RequestFields.Field> fields = new ArrayList<>();
+        List<Field> fields = new ArrayList<>();
         Stream.concat(VerbSpec.of(verb).required().stream(), VerbSpec.of(verb).optional().stream())
-                .forEach(each -> fields.add(
-                        new RequestFields.Field(each.key(), each.isFlag() ? "boolean" : "string", each.description())));
+                .forEach(each ->
+                        fields.add(new Field(each.key(), each.isFlag() ? "boolean" : "string", each.description())));
         if (VerbSpec.of(verb).takesSettings()) {
             for (DestinationSetting each : DestinationSetting.values()) {
-                fields.add(new RequestFields.Field(
-                        each.key(), "string", each.description() + " Allowed: " + each.allowed() + "."));
+                fields.add(new Field(each.key(), "string", each.description() + " Allowed: " + each.allowed() + "."));
             }
         }
         return schema(
@@ -184,8 +178,8 @@ final class OpenApi {
         Map<String, String> descriptions = new HashMap<>();
         Stream.of(DestinationSetting.values()).forEach(each -> descriptions.put(each.key(), each.description()));
         Stream.of(AdminColumn.values()).forEach(each -> descriptions.put(each.key(), each.description()));
-        List<RequestFields.Field> columns = VerbSpec.of(verb).columns().stream()
-                .map(key -> new RequestFields.Field(key, "string", descriptions.getOrDefault(key, "")))
+        List<Field> columns = VerbSpec.of(verb).columns().stream()
+                .map(key -> new Field(key, "string", descriptions.getOrDefault(key, "")))
                 .toList();
         Map<String, Object> members = membersOfRows(columns);
         if (VerbExecutor.mayLeaveDelayed(verb)) {
@@ -194,11 +188,11 @@ final class OpenApi {
         return Json.object("type", "object", "properties", members);
     }
 
-    private static Map<String, Object> rows(List<RequestFields.Field> columns) {
+    private static Map<String, Object> rows(List<Field> columns) {
         return Json.object("type", "object", "properties", membersOfRows(columns));
     }
 
-    private static Map<String, Object> membersOfRows(List<RequestFields.Field> columns) {
+    private static Map<String, Object> membersOfRows(List<Field> columns) {
         return Json.object(
                 "total",
                 Map.of("type", "integer"),
@@ -208,9 +202,9 @@ final class OpenApi {
                 objectOf("age-ms", Map.of("type", "integer"), "message", STRING));
     }
 
-    private static Map<String, Object> schema(List<RequestFields.Field> fields, List<String> required) {
+    private static Map<String, Object> schema(List<Field> fields, List<String> required) {
         Map<String, Object> properties = new LinkedHashMap<>();
-        for (RequestFields.Field field : fields) {
+        for (Field field : fields) {
             Map<String, Object> property = field.type().equals("array")
                     ? arrayOf(objectOf("name", STRING, "type", STRING, "value", STRING))
                     : Json.object("type", field.type());

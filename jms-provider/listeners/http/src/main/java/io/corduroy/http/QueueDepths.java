@@ -1,5 +1,6 @@
 package io.corduroy.http;
 
+import io.corduroy.http.RequestFields.Field;
 import io.corduroy.http.transport.Response;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.value.ErrorCode;
@@ -13,11 +14,10 @@ import java.util.Map;
  * the scaler would remove every consumer.
  */
 record QueueDepths(VerbExecutor commands, long maxBytes) {
-    static final List<RequestFields.Field> OF_ONE =
-            List.of(new RequestFields.Field("name", "string", "Name of the queue."));
+    static final List<Field> OF_ONE = List.of(new Field("name", "string", "Name of the queue."));
 
-    private static final List<RequestFields.Field> OF_MANY = List.of(
-            new RequestFields.Field("pattern", "string", "Only names that match, where * matches any characters."));
+    private static final List<Field> OF_MANY =
+            List.of(new Field("pattern", "string", "Only names that match, where * matches any characters."));
 
     private record Gauge(String name, String column, String help) {}
 

@@ -3,9 +3,6 @@ package io.corduroy.http;
 import io.corduroy.client.engine.ConsumerSpec;
 import io.corduroy.client.engine.Delivery;
 import io.corduroy.client.engine.Nothing;
-import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.destination.SubscriptionSpec;
-import io.corduroy.protocol.frame.ClientFrame.OpenConsumer.Mode;
 import io.corduroy.protocol.value.ErrorCode;
 import io.corduroy.server.admin.BlockingClient;
 import java.util.Comparator;
@@ -20,7 +17,6 @@ import java.util.concurrent.TimeUnit;
  * most one message here. One thread at a time.
  */
 final class QueuePartitionBrowsers {
-    private static final int SESSION = 1;
 
     private final BlockingClient client;
     private final BrowseCursor.Query query;
@@ -44,7 +40,7 @@ final class QueuePartitionBrowsers {
     void open() {
         // Fails if the destination is missing; opening a browser would create it.
         PendingResult.<Integer>call(client, (engine, done) -> {
-            engine.openSession(SESSION);
+            engine.openSession(BrowseCursor.SESSION);
             engine.start();
             engine.openDestination(query.destination(), false, done);
         });
@@ -69,18 +65,8 @@ final class QueuePartitionBrowsers {
     }
 
     private void open(int queuePartition) {
-        DestinationName destination = query.destination();
-        boolean queue = destination.kind().isQueue();
-        ConsumerSpec spec = new ConsumerSpec(
-                queuePartition + 1,
-                SESSION,
-                destination,
-                queue ? SubscriptionSpec.OF_QUEUE : new SubscriptionSpec(SubscriptionSpec.Kind.UNSHARED, "", "", false),
-                query.selector(),
-                queue && !query.retained() ? Mode.BROWSE : Mode.BROWSE_RETAINED,
-                1,
-                1,
-                query.options().withBrowsedPartition(queuePartition).map());
+        ConsumerSpec spec =
+                query.browser(queuePartition + 1, 1, 1, query.options().withBrowsedPartition(queuePartition));
         PendingResult.<Nothing>call(client, (engine, done) -> engine.openConsumer(spec, done));
         awaited.add(spec.consumerId());
     }

@@ -1,5 +1,6 @@
 package io.corduroy.http;
 
+import io.corduroy.http.RequestFields.Field;
 import io.corduroy.protocol.routing.NamePattern;
 import java.util.Comparator;
 import java.util.List;
@@ -10,14 +11,14 @@ import java.util.stream.Stream;
 
 /** Searches, sorts and pages the rows of a command. */
 record RowPager(NamePattern search, String sort, long offset, long count) {
-    static final List<RequestFields.Field> FIELDS = List.of(
-            new RequestFields.Field(
+    static final List<Field> FIELDS = List.of(
+            new Field(
                     "search",
                     "string",
                     "Only rows whose name, or without a name column any cell, contains this text, ignoring case."),
-            new RequestFields.Field("sort", "string", "Column to sort by; with a leading minus, descending."),
-            new RequestFields.Field("offset", "integer", "Rows to skip."),
-            new RequestFields.Field("count", "integer", "Rows to return, up to 10000. Default: 1000."));
+            new Field("sort", "string", "Column to sort by; with a leading minus, descending."),
+            new Field("offset", "integer", "Rows to skip."),
+            new Field("count", "integer", "Rows to return, up to 10000. Default: 1000."));
     private static final Pattern NUMBER = Pattern.compile("\\d{1,18}(\\.\\d)?");
 
     private record Keyed(double number, String text, String name, Map<String, String> row) {}

@@ -1,5 +1,6 @@
 package io.corduroy.http;
 
+import io.corduroy.http.RequestFields.Field;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -9,11 +10,11 @@ import java.util.Map;
 /** The latest samples of one chart. Not thread-safe. */
 final class SampleRing {
     static final int CAPACITY = 360;
-    static final List<RequestFields.Field> COLUMNS = List.of(
-            new RequestFields.Field("age-ms", "string", "How long ago the sample was taken."),
-            new RequestFields.Field("messages", "string", "Unacknowledged messages."),
-            new RequestFields.Field("sent", "string", "A counter of sent messages, which restarts with a leader."),
-            new RequestFields.Field("acknowledged", "string", "The same for acknowledged messages."));
+    static final List<Field> COLUMNS = List.of(
+            new Field("age-ms", "string", "How long ago the sample was taken."),
+            new Field("messages", "string", "Unacknowledged messages."),
+            new Field("sent", "string", "A counter of sent messages, which restarts with a leader."),
+            new Field("acknowledged", "string", "The same for acknowledged messages."));
 
     /** By column. The first holds monotonic times. */
     private final long[][] values = new long[COLUMNS.size()][CAPACITY];

@@ -1,6 +1,7 @@
 package io.corduroy.http;
 
 import io.corduroy.broker.access.VerbRules;
+import io.corduroy.http.RequestFields.Field;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.admin.AdminRequest;
 import io.corduroy.protocol.value.InvalidArgumentException;
@@ -19,8 +20,8 @@ import org.slf4j.LoggerFactory;
 
 /** Samples the totals and a bounded number of queues for the console's charts. One thread samples, and any thread reads. */
 final class TrafficHistory {
-    static final List<RequestFields.Field> FIELDS =
-            List.of(new RequestFields.Field("queue", "string", "Name of a queue. Default: the totals of the cluster."));
+    static final List<Field> FIELDS =
+            List.of(new Field("queue", "string", "Name of a queue. Default: the totals of the cluster."));
     static final long INTERVAL_MS = 60_000;
     static final int MAX_QUEUES = 100;
 

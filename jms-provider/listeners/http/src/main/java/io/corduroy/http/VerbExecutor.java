@@ -1,6 +1,7 @@
 package io.corduroy.http;
 
 import io.corduroy.broker.access.Permissions;
+import io.corduroy.http.RequestFields.Field;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.admin.AdminColumn;
@@ -32,13 +33,11 @@ record VerbExecutor(AdminService service) {
             Map.of(AdminVerb.QUEUE_LIST, AdminVerb.QUEUE_STAT, AdminVerb.TOPIC_LIST, AdminVerb.TOPIC_STAT);
 
     /** Only lists are paged: on a purge, {@code count} or {@code search} would look like a restriction. */
-    static List<RequestFields.Field> queryFields(AdminVerb verb) {
-        List<RequestFields.Field> fields = new ArrayList<>(verb.isList() ? RowPager.FIELDS : List.of());
+    static List<Field> queryFields(AdminVerb verb) {
+        List<Field> fields = new ArrayList<>(verb.isList() ? RowPager.FIELDS : List.of());
         if (DETAILS.containsKey(verb)) {
-            fields.add(new RequestFields.Field(
-                    "details", "boolean", "Add the columns of the stat operation, for up to 1000 rows."));
-            fields.add(
-                    new RequestFields.Field("internal", "boolean", "With false, omit outboxes and transfer queues."));
+            fields.add(new Field("details", "boolean", "Add the columns of the stat operation, for up to 1000 rows."));
+            fields.add(new Field("internal", "boolean", "With false, omit outboxes and transfer queues."));
         }
         return fields;
     }

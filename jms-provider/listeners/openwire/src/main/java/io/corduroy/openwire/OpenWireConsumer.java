@@ -240,7 +240,7 @@ final class OpenWireConsumer implements Receiver.Listener {
 
     @Override
     public void onBrowsed() {
-        replies.send(new Command.MessageDispatch(id, destination, null));
+        replies.send(new Command.MessageDispatch(id, destination, null, false));
     }
 
     @Override

@@ -3,8 +3,6 @@ package io.corduroy.protocol.codec;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.message.TextEncoding;
 import io.corduroy.transport.channel.MultiplexedTransport;
-import io.corduroy.transport.codec.FrameOutput;
-import java.nio.ByteBuffer;
 import java.util.Optional;
 
 /** Finds frames that would close the link, before they are sent: a client would repeat them on every new link. */
@@ -19,13 +17,13 @@ public final class FrameCheck {
 
     /** Why a frame cannot be encoded within a size in bytes; empty if it can. */
     public static Optional<String> problemOf(ClientFrame frame, int maxFrameBytes) {
-        Counter counter = new Counter();
+        ByteCounter counter = new ByteCounter();
         try {
             ProtocolCodec.write(frame, counter);
         } catch (RuntimeException e) {
             return Optional.of(String.valueOf(e.getMessage()));
         }
-        return excess("the request", counter.bytes, maxFrameBytes);
+        return excess("the request", counter.bytes(), maxFrameBytes);
     }
 
     /** Why a text that an application chose does not fit into a field of a frame; empty if it does. */
@@ -39,39 +37,5 @@ public final class FrameCheck {
         return bytes <= maxBytes
                 ? Optional.empty()
                 : Optional.of(what + " has " + bytes + " bytes, at most " + maxBytes + " are allowed");
-    }
-
-    private static final class Counter implements FrameOutput {
-        long bytes;
-
-        @Override
-        public void writeByte(int value) {
-            bytes += Byte.BYTES;
-        }
-
-        @Override
-        public void writeShort(int value) {
-            bytes += Short.BYTES;
-        }
-
-        @Override
-        public void writeInt(int value) {
-            bytes += Integer.BYTES;
-        }
-
-        @Override
-        public void writeLong(long value) {
-            bytes += Long.BYTES;
-        }
-
-        @Override
-        public void writeBytes(byte[] source, int offset, int length) {
-            bytes += length;
-        }
-
-        @Override
-        public void writePayload(ByteBuffer payload) {
-            bytes += payload.remaining();
-        }
     }
 }

@@ -9,7 +9,6 @@ import io.corduroy.protocol.value.SettingText;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.function.ObjLongConsumer;
@@ -24,11 +23,8 @@ public enum DestinationSetting {
             "unlimited, or 1 to 1000000",
             "Number of deliveries after which an unacknowledged message is dead-lettered.",
             settings -> orUnlimited(settings.maxDeliveries(), String::valueOf),
-            (text, draft) -> {
-                OptionalLong number = unlimitedOr(text, SettingText.parseNumber(text));
-                number.ifPresent(value -> draft.maxDeliveries = (int) value);
-                return within(number, 0, 1_000_000);
-            }),
+            (text, draft) ->
+                    draft.maxDeliveries = (int) within(unlimitedOr(text, SettingText.parseNumber(text)), 0, 1_000_000)),
 
     /** {@link DestinationSettings#redeliveryDelayMs()}. */
     REDELIVERY_DELAY(
@@ -36,11 +32,8 @@ public enum DestinationSetting {
             "0 to 7d (units: ms, s, m, h, d)",
             "Delay before a rolled-back message is redelivered.",
             settings -> SettingText.formatDurationMs(settings.redeliveryDelayMs()),
-            (text, draft) -> {
-                OptionalLong ms = SettingText.parseStoredDurationMs(text);
-                ms.ifPresent(value -> draft.redeliveryDelayMs = value);
-                return within(ms, 0, 7 * Numbers.DAY_MS);
-            }),
+            (text, draft) ->
+                    draft.redeliveryDelayMs = within(SettingText.parseStoredDurationMs(text), 0, 7 * Numbers.DAY_MS)),
 
     /** {@link DestinationSettings#redeliveryBackoff()}. */
     REDELIVERY_BACKOFF(
@@ -48,11 +41,7 @@ public enum DestinationSetting {
             "1.0 to 100.0",
             "Multiplier applied to the redelivery delay after each delivery.",
             settings -> String.valueOf(settings.redeliveryBackoff()),
-            (text, draft) -> {
-                double factor = parseFactor(text);
-                draft.redeliveryBackoff = factor;
-                return factor >= 1 && factor <= 100;
-            }),
+            (text, draft) -> draft.redeliveryBackoff = factor(text)),
 
     /** {@link DestinationSettings#redeliveryMaxDelayMs()}. */
     REDELIVERY_MAX_DELAY(
@@ -60,11 +49,8 @@ public enum DestinationSetting {
             "0 to 30d (units: ms, s, m, h, d)",
             "Maximum redelivery delay.",
             settings -> SettingText.formatDurationMs(settings.redeliveryMaxDelayMs()),
-            (text, draft) -> {
-                OptionalLong ms = SettingText.parseStoredDurationMs(text);
-                ms.ifPresent(value -> draft.redeliveryMaxDelayMs = value);
-                return within(ms, 0, 30 * Numbers.DAY_MS);
-            }),
+            (text, draft) -> draft.redeliveryMaxDelayMs =
+                    within(SettingText.parseStoredDurationMs(text), 0, 30 * Numbers.DAY_MS)),
 
     /** {@link DestinationSettings#deadLetterQueue()}. */
     DEAD_LETTER_QUEUE(
@@ -72,10 +58,7 @@ public enum DestinationSetting {
             "the name of a queue, a template such as DLQ.{name}, or empty",
             "Queue for messages that reach max-deliveries. Empty: they are discarded.",
             DestinationSettings::deadLetterQueue,
-            (text, draft) -> {
-                draft.deadLetterQueue = text;
-                return text.length() <= DestinationName.MAX_NAME_LENGTH;
-            }),
+            (text, draft) -> draft.deadLetterQueue = queueName(text)),
 
     /** {@link DestinationSettings#expiryQueue()}. */
     EXPIRY_QUEUE(
@@ -83,10 +66,7 @@ public enum DestinationSetting {
             "the name of a queue, a template such as DLQ.{name}, or empty",
             "Queue for expired messages. Empty: they are discarded.",
             DestinationSettings::expiryQueue,
-            (text, draft) -> {
-                draft.expiryQueue = text;
-                return text.length() <= DestinationName.MAX_NAME_LENGTH;
-            }),
+            (text, draft) -> draft.expiryQueue = queueName(text)),
 
     /** {@link DestinationSettings#exclusive()}. */
     EXCLUSIVE(
@@ -94,10 +74,7 @@ public enum DestinationSetting {
             "true or false",
             "Dispatch to a single consumer of the queue or subscription; the others stand by.",
             settings -> String.valueOf(settings.exclusive()),
-            (text, draft) -> {
-                draft.exclusive = text.equals("true");
-                return draft.exclusive || text.equals("false");
-            }),
+            (text, draft) -> draft.exclusive = flag(text)),
 
     /** {@link DestinationSettings#durability()}. */
     DURABILITY(
@@ -105,13 +82,10 @@ public enum DestinationSetting {
             "node, fsync, replicated or os",
             "Overrides log.durability for this destination; node uses the node's setting. If this is not set, a stream gets fsync.",
             settings -> settings.durability().name().toLowerCase(Locale.ROOT),
-            (text, draft) -> {
-                Optional<DurabilityChoice> choice = Arrays.stream(DurabilityChoice.values())
-                        .filter(known -> known.name().toLowerCase(Locale.ROOT).equals(text))
-                        .findFirst();
-                choice.ifPresent(known -> draft.durability = known);
-                return choice.isPresent();
-            }),
+            (text, draft) -> draft.durability = Arrays.stream(DurabilityChoice.values())
+                    .filter(known -> known.name().toLowerCase(Locale.ROOT).equals(text))
+                    .findFirst()
+                    .orElseThrow(NotAllowed::new)),
 
     /** {@link DestinationSettings#maxMessages()}. */
     MAX_MESSAGES(
@@ -119,11 +93,8 @@ public enum DestinationSetting {
             "unlimited, or a number from 1",
             "Maximum number of queued messages. See overflow.",
             settings -> orUnlimited(settings.maxMessages(), String::valueOf),
-            (text, draft) -> {
-                OptionalLong number = unlimitedOr(text, SettingText.parseNumber(text));
-                number.ifPresent(value -> draft.maxMessages = value);
-                return number.isPresent();
-            }),
+            (text, draft) -> draft.maxMessages =
+                    unlimitedOr(text, SettingText.parseNumber(text)).orElseThrow(NotAllowed::new)),
 
     /** {@link DestinationSettings#maxBytes()}. */
     MAX_BYTES(
@@ -131,11 +102,8 @@ public enum DestinationSetting {
             "unlimited, or a size such as 10GiB",
             "Maximum size of the queued messages, with their headers and properties. See overflow.",
             settings -> orUnlimited(settings.maxBytes(), SettingText::formatSizeBytes),
-            (text, draft) -> {
-                OptionalLong bytes = unlimitedOr(text, SettingText.parseStoredSizeBytes(text));
-                bytes.ifPresent(value -> draft.maxBytes = value);
-                return bytes.isPresent();
-            }),
+            (text, draft) -> draft.maxBytes =
+                    unlimitedOr(text, SettingText.parseStoredSizeBytes(text)).orElseThrow(NotAllowed::new)),
 
     /** {@link DestinationSettings#retentionMs()}. */
     RETENTION_TIME(
@@ -145,8 +113,8 @@ public enum DestinationSetting {
             settings -> orNone(settings.retentionMs(), SettingText::formatDurationMs),
             (text, draft) -> {
                 OptionalLong ms = noneOr(text, SettingText.parseStoredDurationMs(text));
-                ms.ifPresent(value -> draft.retentionMs = value);
-                return within(ms, 0, 3_650 * Numbers.DAY_MS) && (ms.getAsLong() == 0 || ms.getAsLong() >= 1_000);
+                draft.retentionMs = within(ms, 0, 3_650 * Numbers.DAY_MS);
+                require(draft.retentionMs == 0 || draft.retentionMs >= 1_000);
             }),
 
     /** {@link DestinationSettings#retentionBytes()}. */
@@ -156,11 +124,8 @@ public enum DestinationSetting {
             "Maximum bytes of consumed messages to retain; the oldest are removed first. none: only retention-time applies."
                     + " If both are none, a stream retains everything, other destinations nothing.",
             settings -> orNone(settings.retentionBytes(), SettingText::formatSizeBytes),
-            (text, draft) -> {
-                OptionalLong bytes = noneOr(text, SettingText.parseStoredSizeBytes(text));
-                bytes.ifPresent(value -> draft.retentionBytes = value);
-                return bytes.isPresent();
-            }),
+            (text, draft) -> draft.retentionBytes =
+                    noneOr(text, SettingText.parseStoredSizeBytes(text)).orElseThrow(NotAllowed::new)),
 
     /** {@link DestinationSettings#duplicateIds()}. */
     DUPLICATE_IDS(
@@ -169,11 +134,8 @@ public enum DestinationSetting {
             "Size of the duplicate detection cache. A message whose JMS_CORDUROY_DuplicateId (or _AMQ_DUPL_ID) is in the cache"
                     + " is discarded. Records of Kafka producers are neither checked nor remembered, even with such a header.",
             settings -> orNone(settings.duplicateIds(), String::valueOf),
-            (text, draft) -> {
-                OptionalLong number = noneOr(text, SettingText.parseNumber(text));
-                number.ifPresent(value -> draft.duplicateIds = (int) value);
-                return within(number, 0, 1_000_000);
-            }),
+            (text, draft) ->
+                    draft.duplicateIds = (int) within(noneOr(text, SettingText.parseNumber(text)), 0, 1_000_000)),
 
     /** {@link DestinationSettings#partitions()}. */
     PARTITIONS(
@@ -182,21 +144,15 @@ public enum DestinationSetting {
             "Number of partitions of a queue (up to 64) or stream. Each session and each message group uses one. A stream's count can be"
                     + " raised; a queue's can be changed while it is empty and has no consumers.",
             settings -> String.valueOf(settings.partitions()),
-            (text, draft) -> {
-                OptionalLong number = SettingText.parseNumber(text);
-                number.ifPresent(value -> draft.partitions = (int) value);
-                return within(number, 1, QueueLayout.MAX_QUEUE_PARTITIONS);
-            }),
+            (text, draft) -> draft.partitions =
+                    (int) within(SettingText.parseNumber(text), 1, QueueLayout.MAX_QUEUE_PARTITIONS)),
     /** {@link DestinationSettings#paused()}. */
     PAUSED(
             "paused",
             "true or false",
             "Accept messages but dispatch none.",
             settings -> String.valueOf(settings.paused()),
-            (text, draft) -> {
-                draft.paused = text.equals("true");
-                return draft.paused || text.equals("false");
-            }),
+            (text, draft) -> draft.paused = flag(text)),
     /** {@link DestinationSettings#layout()}. */
     LAYOUT(
             "layout",
@@ -206,7 +162,7 @@ public enum DestinationSetting {
             DestinationSettings::layout,
             (text, draft) -> {
                 draft.layout = text;
-                return QueueLayout.isValid(text);
+                require(QueueLayout.isValid(text));
             }),
     /** {@link DestinationSettings#stream()}. */
     STREAM(
@@ -214,31 +170,21 @@ public enum DestinationSetting {
             "true or false",
             "Makes a new topic a stream: its messages get offsets and are retained, by default for 7d.",
             settings -> String.valueOf(settings.stream()),
-            (text, draft) -> {
-                draft.stream = text.equals("true");
-                return draft.stream || text.equals("false");
-            }),
+            (text, draft) -> draft.stream = flag(text)),
     /** {@link DestinationSettings#redeliveryBlocking()}. */
     REDELIVERY_BLOCKING(
             "redelivery-blocking",
             "true or false",
             "A consumer gets no later message during a redelivery delay, which keeps the order.",
             settings -> String.valueOf(settings.redeliveryBlocking()),
-            (text, draft) -> {
-                draft.redeliveryBlocking = text.equals("true");
-                return draft.redeliveryBlocking || text.equals("false");
-            }),
+            (text, draft) -> draft.redeliveryBlocking = flag(text)),
     /** {@link DestinationSettings#overflow()}. */
     OVERFLOW(
             "overflow",
             "reject, block or drop-oldest",
             "What happens at max-messages or max-bytes: the send fails, the producer waits, or the oldest message is discarded.",
             settings -> settings.overflow().key(),
-            (text, draft) -> {
-                Optional<OverflowPolicy> policy = OverflowPolicy.named(text);
-                policy.ifPresent(known -> draft.overflow = known);
-                return policy.isPresent();
-            }),
+            (text, draft) -> draft.overflow = OverflowPolicy.named(text).orElseThrow(NotAllowed::new)),
     /** {@link DestinationSettings#subscriptionLimits()}. */
     SUBSCRIPTION_LIMITS(
             "subscription-limits",
@@ -248,7 +194,7 @@ public enum DestinationSetting {
             DestinationSettings::subscriptionLimits,
             (text, draft) -> {
                 draft.subscriptionLimits = text.equals("none") ? "" : text;
-                return SubscriptionLimits.parse(draft.subscriptionLimits).isPresent();
+                require(SubscriptionLimits.parse(draft.subscriptionLimits).isPresent());
             }),
     /** {@link Compaction#policy()}. */
     COMPACT(
@@ -257,33 +203,23 @@ public enum DestinationSetting {
             "A stream keeps only the newest message of each key. true: retention-time and retention-size have no effect."
                     + " with-retention: they apply as well.",
             settings -> settings.compaction().policy().key(),
-            (text, draft) -> {
-                Optional<Compaction.Policy> policy = Compaction.Policy.named(text);
-                policy.ifPresent(known -> draft.compact = known);
-                return policy.isPresent();
-            }),
+            (text, draft) -> draft.compact = Compaction.Policy.named(text).orElseThrow(NotAllowed::new)),
     /** {@link Compaction#lagMs()}. */
     COMPACTION_LAG(
             "compaction-lag",
             "0 or more (units: ms, s, m, h, d)",
             "How long after its arrival a message is exempt from compaction.",
             settings -> SettingText.formatDurationMs(settings.compaction().lagMs()),
-            (text, draft) -> {
-                OptionalLong ms = SettingText.parseDurationMs(text);
-                ms.ifPresent(value -> draft.compactionLagMs = value);
-                return ms.isPresent();
-            }),
+            (text, draft) ->
+                    draft.compactionLagMs = SettingText.parseDurationMs(text).orElseThrow(NotAllowed::new)),
     /** {@link Compaction#tombstoneRetentionMs()}. */
     TOMBSTONE_RETENTION(
             "tombstone-retention",
             "0 or more (units: ms, s, m, h, d)",
             "How long a message without a body stays in a compacted stream after the older values of its key were removed.",
             settings -> SettingText.formatDurationMs(settings.compaction().tombstoneRetentionMs()),
-            (text, draft) -> {
-                OptionalLong ms = SettingText.parseDurationMs(text);
-                ms.ifPresent(value -> draft.tombstoneRetentionMs = value);
-                return ms.isPresent();
-            }),
+            (text, draft) -> draft.tombstoneRetentionMs =
+                    SettingText.parseDurationMs(text).orElseThrow(NotAllowed::new)),
     /** {@link DestinationSettings#kafkaConfigs()}. */
     KAFKA_CONFIGS(
             "kafka-configs",
@@ -291,10 +227,7 @@ public enum DestinationSetting {
             "The Kafka topic configs of a stream. +NAME=VALUE and -NAME change single ones. For retention and compaction they"
                     + " are only a record: the stream's own settings decide.",
             settings -> settings.kafkaConfigs().text(),
-            (text, draft) -> {
-                draft.kafkaConfigs = draft.kafkaConfigs.with(text);
-                return true;
-            }),
+            (text, draft) -> draft.kafkaConfigs = draft.kafkaConfigs.with(text)),
     /** {@link DestinationSettings#discardWhenFull()}. */
     DISCARD_WHEN_FULL(
             "discard-when-full",
@@ -302,20 +235,14 @@ public enum DestinationSetting {
             "A full disk may remove the oldest messages of a stream that is not compacted, even if no Kafka group has read"
                     + " them.",
             settings -> String.valueOf(settings.discardWhenFull()),
-            (text, draft) -> {
-                draft.discardWhenFull = text.equals("true");
-                return draft.discardWhenFull || text.equals("false");
-            }),
+            (text, draft) -> draft.discardWhenFull = flag(text)),
     /** {@link DestinationSettings#deadLetterNonPersistent()}. */
     DEAD_LETTER_NON_PERSISTENT(
             "dead-letter-non-persistent",
             "true or false",
             "If false, non-persistent messages are discarded instead of going to dead-letter-queue or expiry-queue.",
             settings -> String.valueOf(settings.deadLetterNonPersistent()),
-            (text, draft) -> {
-                draft.deadLetterNonPersistent = text.equals("true");
-                return text.equals("true") || text.equals("false");
-            }),
+            (text, draft) -> draft.deadLetterNonPersistent = flag(text)),
 
     /** {@link DestinationSettings#deleteAfterIdleMs()}. */
     DELETE_AFTER_IDLE(
@@ -339,15 +266,17 @@ public enum DestinationSetting {
             "Set on a queue by topic bind: it is the origin of its dead letters, is never deleted as idle, and its deletion removes"
                     + " its bindings.",
             settings -> String.valueOf(settings.bound()),
-            (text, draft) -> {
-                draft.bound = text.equals("true");
-                return text.equals("true") || text.equals("false");
-            });
+            (text, draft) -> draft.bound = flag(text));
 
-    /** Parses a value into a draft; returns false if it is invalid. */
+    /** Parses a value into a draft. */
     @FunctionalInterface
     private interface Writer {
-        boolean write(String text, Draft draft) throws InvalidArgumentException;
+        void write(String text, Draft draft) throws NotAllowed, InvalidArgumentException;
+    }
+
+    /** The value is not one of the {@linkplain #allowed() allowed} ones. */
+    private static final class NotAllowed extends Exception {
+        private static final long serialVersionUID = 1L;
     }
 
     /** A holder class, because enum constants are initialized before the enum's static fields. */
@@ -389,8 +318,7 @@ public enum DestinationSetting {
                         : SettingText.formatDurationMs(idleMs.applyAsLong(settings)),
                 (text, draft) -> {
                     OptionalLong ms = zeroOr("never", text, SettingText.parseDurationMs(text));
-                    ms.ifPresent(value -> setter.accept(draft, value));
-                    return within(ms, 0, 3_650 * Numbers.DAY_MS);
+                    setter.accept(draft, within(ms, 0, 3_650 * Numbers.DAY_MS));
                 });
     }
 
@@ -435,7 +363,9 @@ public enum DestinationSetting {
     }
 
     void write(String text, Draft draft) throws InvalidArgumentException {
-        if (!writer.write(text, draft)) {
+        try {
+            writer.write(text, draft);
+        } catch (NotAllowed e) {
             throw new InvalidArgumentException(
                     "setting \"" + key + "\" of a destination is \"" + text + "\"; allowed: " + allowed);
         }
@@ -465,15 +395,34 @@ public enum DestinationSetting {
         return number.isPresent() && number.getAsLong() > 0 ? number : OptionalLong.empty();
     }
 
-    private static boolean within(OptionalLong number, long min, long max) {
-        return number.isPresent() && number.getAsLong() >= min && number.getAsLong() <= max;
+    private static long within(OptionalLong number, long min, long max) throws NotAllowed {
+        require(number.isPresent() && number.getAsLong() >= min && number.getAsLong() <= max);
+        return number.getAsLong();
     }
 
-    private static double parseFactor(String text) {
+    private static boolean flag(String text) throws NotAllowed {
+        require(text.equals("true") || text.equals("false"));
+        return text.equals("true");
+    }
+
+    private static String queueName(String text) throws NotAllowed {
+        require(text.length() <= DestinationName.MAX_NAME_LENGTH);
+        return text;
+    }
+
+    private static double factor(String text) throws NotAllowed {
         try {
-            return Double.parseDouble(text);
+            double factor = Double.parseDouble(text);
+            require(factor >= 1 && factor <= 100);
+            return factor;
         } catch (NumberFormatException e) {
-            return Double.NaN; // fails every range check
+            throw new NotAllowed();
+        }
+    }
+
+    private static void require(boolean allowed) throws NotAllowed {
+        if (!allowed) {
+            throw new NotAllowed();
         }
     }
 }

@@ -117,7 +117,7 @@ public record DestinationSettings(
      * @throws InvalidArgumentException if a key is unknown or a value invalid; suggests the nearest key
      */
     public DestinationSettings with(Map<String, String> changes) throws InvalidArgumentException {
-        Draft draft = new Draft(this);
+        Draft draft = new Draft();
         for (Map.Entry<String, String> change : changes.entrySet()) {
             DestinationSetting.named(change.getKey()).write(change.getValue(), draft);
         }
@@ -190,69 +190,37 @@ public record DestinationSettings(
         return maxDeliveries > 0 && deliveries >= maxDeliveries;
     }
 
-    /** A mutable copy of the settings. */
-    static final class Draft {
-        int maxDeliveries;
-        long redeliveryDelayMs;
-        double redeliveryBackoff;
-        long redeliveryMaxDelayMs;
-        String deadLetterQueue;
-        String expiryQueue;
-        boolean exclusive;
-        DurabilityChoice durability;
-        long maxMessages;
-        long maxBytes;
-        long retentionMs;
-        long retentionBytes;
-        int duplicateIds;
-        int partitions;
-        boolean paused;
-        String layout;
-        boolean stream;
-        boolean redeliveryBlocking;
-        OverflowPolicy overflow;
-        String subscriptionLimits;
-        Compaction.Policy compact;
-        long compactionLagMs;
-        long tombstoneRetentionMs;
-        KafkaConfigs kafkaConfigs;
-        boolean discardWhenFull;
-        boolean deadLetterNonPersistent;
-        long deleteAfterIdleMs;
-        long subscriptionIdleMs;
-        boolean bound;
-
-        Draft(DestinationSettings from) {
-            maxDeliveries = from.maxDeliveries;
-            redeliveryDelayMs = from.redeliveryDelayMs;
-            redeliveryBackoff = from.redeliveryBackoff;
-            redeliveryMaxDelayMs = from.redeliveryMaxDelayMs;
-            deadLetterQueue = from.deadLetterQueue;
-            expiryQueue = from.expiryQueue;
-            exclusive = from.exclusive;
-            durability = from.durability;
-            maxMessages = from.maxMessages;
-            maxBytes = from.maxBytes;
-            retentionMs = from.retentionMs;
-            retentionBytes = from.retentionBytes;
-            duplicateIds = from.duplicateIds;
-            partitions = from.partitions;
-            paused = from.paused;
-            layout = from.layout;
-            stream = from.stream;
-            redeliveryBlocking = from.redeliveryBlocking;
-            overflow = from.overflow;
-            subscriptionLimits = from.subscriptionLimits;
-            compact = from.compaction.policy();
-            compactionLagMs = from.compaction.lagMs();
-            tombstoneRetentionMs = from.compaction.tombstoneRetentionMs();
-            kafkaConfigs = from.kafkaConfigs;
-            discardWhenFull = from.discardWhenFull;
-            deadLetterNonPersistent = from.deadLetterNonPersistent;
-            deleteAfterIdleMs = from.deleteAfterIdleMs;
-            subscriptionIdleMs = from.subscriptionIdleMs;
-            bound = from.bound;
-        }
+    /** A mutable copy of these settings. */
+    final class Draft {
+        int maxDeliveries = maxDeliveries();
+        long redeliveryDelayMs = redeliveryDelayMs();
+        double redeliveryBackoff = redeliveryBackoff();
+        long redeliveryMaxDelayMs = redeliveryMaxDelayMs();
+        String deadLetterQueue = deadLetterQueue();
+        String expiryQueue = expiryQueue();
+        boolean exclusive = exclusive();
+        DurabilityChoice durability = durability();
+        long maxMessages = maxMessages();
+        long maxBytes = maxBytes();
+        long retentionMs = retentionMs();
+        long retentionBytes = retentionBytes();
+        int duplicateIds = duplicateIds();
+        int partitions = partitions();
+        boolean paused = paused();
+        String layout = layout();
+        boolean stream = stream();
+        boolean redeliveryBlocking = redeliveryBlocking();
+        OverflowPolicy overflow = overflow();
+        String subscriptionLimits = subscriptionLimits();
+        Compaction.Policy compact = compaction().policy();
+        long compactionLagMs = compaction().lagMs();
+        long tombstoneRetentionMs = compaction().tombstoneRetentionMs();
+        KafkaConfigs kafkaConfigs = kafkaConfigs();
+        boolean discardWhenFull = discardWhenFull();
+        boolean deadLetterNonPersistent = deadLetterNonPersistent();
+        long deleteAfterIdleMs = deleteAfterIdleMs();
+        long subscriptionIdleMs = subscriptionIdleMs();
+        boolean bound = bound();
 
         DestinationSettings toSettings() {
             return new DestinationSettings(

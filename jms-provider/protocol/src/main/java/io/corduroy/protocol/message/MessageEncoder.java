@@ -82,40 +82,39 @@ public final class MessageEncoder {
     }
 
     private static void writeFields(MessageFields fields, ValueWriter out) {
-        fields.correlationId().ifPresent(out::writeString);
-        fields.replyTo().ifPresent(destination -> writeDestination(destination, out));
-        fields.type().ifPresent(out::writeString);
-        if (!fields.properties().isEmpty()) {
-            out.writeBlock(fields.properties());
+        fields.correlationId.ifPresent(out::writeString);
+        fields.replyTo.ifPresent(destination -> writeDestination(destination, out));
+        fields.type.ifPresent(out::writeString);
+        if (!fields.properties.isEmpty()) {
+            out.writeBlock(fields.properties);
         }
-        fields.groupId().ifPresent(out::writeString);
-        fields.groupSeq().ifPresent(out::writeZigzag);
-        byte[] correlationIdBytes = fields.correlationIdBytes();
+        fields.groupId.ifPresent(out::writeString);
+        fields.groupSeq.ifPresent(out::writeZigzag);
+        byte[] correlationIdBytes = fields.correlationIdBytes;
         if (correlationIdBytes != null) {
             out.writeBytes(correlationIdBytes);
         }
-        if (fields.compression() != 0) {
-            out.writeByte(fields.compression());
+        if (fields.compression != 0) {
+            out.writeByte(fields.compression);
         }
-        if (fields.opaque().isPresent()) {
-            out.writeVarint(fields.opaque().get().remaining());
-            out.append(fields.opaque().get());
+        if (fields.opaque.isPresent()) {
+            out.writeVarint(fields.opaque.get().remaining());
+            out.append(fields.opaque.get());
         }
     }
 
     private static int flagsOf(MessageFields fields) {
-        int flags = fields.hasNullText()
-                ? HeaderFlags.BODY_NULL_TEXT
-                : fields.bodyType().ordinal();
-        flags |= fields.correlationId().isPresent() ? HeaderFlags.CORRELATION_ID : 0;
-        flags |= fields.replyTo().isPresent() ? HeaderFlags.REPLY_TO : 0;
-        flags |= fields.type().isPresent() ? HeaderFlags.TYPE : 0;
-        flags |= fields.properties().isEmpty() ? 0 : HeaderFlags.PROPERTIES;
-        flags |= fields.groupId().isPresent() ? HeaderFlags.GROUP_ID : 0;
-        flags |= fields.groupSeq().isPresent() ? HeaderFlags.GROUP_SEQ : 0;
-        flags |= fields.correlationIdBytes() != null ? HeaderFlags.CORRELATION_ID_BYTES : 0;
-        flags |= fields.compression() != 0 ? HeaderFlags.COMPRESSION : 0;
-        flags |= fields.opaque().isPresent() ? HeaderFlags.OPAQUE : 0;
+        int flags =
+                fields.nullText ? HeaderFlags.BODY_NULL_TEXT : fields.bodyType().ordinal();
+        flags |= fields.correlationId.isPresent() ? HeaderFlags.CORRELATION_ID : 0;
+        flags |= fields.replyTo.isPresent() ? HeaderFlags.REPLY_TO : 0;
+        flags |= fields.type.isPresent() ? HeaderFlags.TYPE : 0;
+        flags |= fields.properties.isEmpty() ? 0 : HeaderFlags.PROPERTIES;
+        flags |= fields.groupId.isPresent() ? HeaderFlags.GROUP_ID : 0;
+        flags |= fields.groupSeq.isPresent() ? HeaderFlags.GROUP_SEQ : 0;
+        flags |= fields.correlationIdBytes != null ? HeaderFlags.CORRELATION_ID_BYTES : 0;
+        flags |= fields.compression != 0 ? HeaderFlags.COMPRESSION : 0;
+        flags |= fields.opaque.isPresent() ? HeaderFlags.OPAQUE : 0;
         return flags;
     }
 

@@ -15,17 +15,17 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MessageFields {
 
-    private Optional<String> correlationId = Optional.empty();
-    private byte @Nullable [] correlationIdBytes;
-    private Optional<DestinationName> replyTo = Optional.empty();
-    private Optional<String> type = Optional.empty();
-    private Optional<String> groupId = Optional.empty();
-    private OptionalInt groupSeq = OptionalInt.empty();
-    private Map<String, @Nullable Object> properties = Map.of(); // avoids a map for messages without properties
+    Optional<String> correlationId = Optional.empty();
+    byte @Nullable [] correlationIdBytes;
+    Optional<DestinationName> replyTo = Optional.empty();
+    Optional<String> type = Optional.empty();
+    Optional<String> groupId = Optional.empty();
+    OptionalInt groupSeq = OptionalInt.empty();
+    Map<String, @Nullable Object> properties = Map.of(); // avoids a map for messages without properties
     private BodyType bodyType = BodyType.NONE;
-    private boolean nullText;
-    private int compression;
-    private Optional<ByteBuffer> opaque = Optional.empty();
+    boolean nullText;
+    int compression;
+    Optional<ByteBuffer> opaque = Optional.empty();
     private List<ByteBuffer> body = List.of();
 
     /** Sets JMSCorrelationID. */
@@ -131,49 +131,9 @@ public final class MessageFields {
         return this;
     }
 
-    Optional<ByteBuffer> opaque() {
-        return opaque;
-    }
-
-    Optional<String> correlationId() {
-        return correlationId;
-    }
-
-    byte @Nullable [] correlationIdBytes() {
-        return correlationIdBytes;
-    }
-
-    Optional<DestinationName> replyTo() {
-        return replyTo;
-    }
-
-    Optional<String> type() {
-        return type;
-    }
-
-    Optional<String> groupId() {
-        return groupId;
-    }
-
-    OptionalInt groupSeq() {
-        return groupSeq;
-    }
-
-    Map<String, @Nullable Object> properties() {
-        return properties;
-    }
-
     /** The form of the body. */
     public BodyType bodyType() {
         return bodyType;
-    }
-
-    boolean hasNullText() {
-        return nullText;
-    }
-
-    int compression() {
-        return compression;
     }
 
     /** The parts of the body, as they were given. */
@@ -181,7 +141,8 @@ public final class MessageFields {
         return body;
     }
 
-    private static boolean isPropertyValue(Object value) {
+    /** Whether a property can have this value. */
+    public static boolean isPropertyValue(Object value) {
         return value instanceof String
                 || value instanceof Boolean
                 || value instanceof Integer

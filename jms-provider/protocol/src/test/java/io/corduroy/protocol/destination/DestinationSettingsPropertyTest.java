@@ -51,7 +51,7 @@ class DestinationSettingsPropertyTest {
                         Arbitraries.longs().between(0, 30 * DAY_MS),
                         names)
                 .as((maxDeliveries, delayMs, backoff, maxDelayMs, deadLetters) -> {
-                    DestinationSettings.Draft draft = new DestinationSettings.Draft(DestinationSettings.DEFAULTS);
+                    DestinationSettings.Draft draft = DestinationSettings.DEFAULTS.new Draft();
                     draft.maxDeliveries = maxDeliveries;
                     draft.redeliveryDelayMs = delayMs;
                     draft.redeliveryBackoff = backoff;
@@ -68,7 +68,7 @@ class DestinationSettingsPropertyTest {
                         counts,
                         counts)
                 .as((first, expiry, exclusive, durability, messages, bytes) -> {
-                    DestinationSettings.Draft draft = new DestinationSettings.Draft(first);
+                    DestinationSettings.Draft draft = first.new Draft();
                     draft.expiryQueue = expiry;
                     draft.exclusive = exclusive;
                     draft.durability = durability;

@@ -63,7 +63,7 @@ final class AmqpParsers {
     private static boolean message(byte[] input) throws JMSException {
         OutboundMessage sent;
         try {
-            sent = FromAmqp.convert(ByteBuffer.wrap(input), QUEUE, 1);
+            sent = FromAmqp.convert(ByteBuffer.wrap(input), QUEUE, 1, id -> false);
         } catch (IllegalArgumentException e) {
             return false;
         }
@@ -93,8 +93,8 @@ final class AmqpParsers {
         GrowingBuffer delivered = new GrowingBuffer();
         ToAmqp.convert(new InboundMessage(delivery, head, head.body(), QUEUE), 1)
                 .forEach(delivered::add);
-        EncodedMessage forwarded =
-                EncodedMessage.of(MessageEncoder.encode(FromAmqp.convert(delivered.take(), QUEUE, 1).fields));
+        EncodedMessage forwarded = EncodedMessage.of(
+                MessageEncoder.encode(FromAmqp.convert(delivered.take(), QUEUE, 1, id -> false).fields));
         assertThat(forwarded.body()).isEqualTo(head.body());
         return true;
     }

@@ -96,8 +96,8 @@ final class OpenWireParsers {
                 false);
         WireMessage delivered = OpenWireMessageConverter.toWire(
                 new InboundMessage(delivery, head, head.body(), stored.destination), QUEUE, 1, 11 + input.length % 2);
-        ByteBuffer frame =
-                CODEC.encodeToBuffer(new Command.MessageDispatch(new Id.ConsumerId("c", 1, 1), QUEUE, delivered));
+        ByteBuffer frame = CODEC.encodeToBuffer(
+                new Command.MessageDispatch(new Id.ConsumerId("c", 1, 1), QUEUE, delivered, false));
         byte[] prefixed = ByteBuffer.allocate(4 + frame.remaining())
                 .putInt(frame.remaining())
                 .put(frame)

@@ -36,11 +36,6 @@ public final class FromAmqp {
 
     private FromAmqp() {}
 
-    /** Converts a message whose ID does not identify a resend. */
-    public static OutboundMessage convert(ByteBuffer message, @Nullable DestinationName target, long nowMs) {
-        return convert(message, target, nowMs, id -> false);
-    }
-
     /**
      * The result shares the bytes of the argument.
      *

@@ -20,7 +20,7 @@ record Stored(ByteBuffer bytes) {
 
     static Stored of(String sections) {
         ByteBuffer inFrame = ByteBuffer.wrap(HEX.parseHex("ffff" + sections)).position(2);
-        return new Stored(MessageEncoder.encode(FromAmqp.convert(inFrame, QUEUE, 1).fields));
+        return new Stored(MessageEncoder.encode(FromAmqp.convert(inFrame, QUEUE, 1, id -> false).fields));
     }
 
     static Stored encoding(Object... sections) {

@@ -184,7 +184,7 @@ public final class CoreMessageConverter {
                     extras.timestampOr(delivery.timestampMs()),
                     delivery.sentPriority(),
                     properties,
-                    form == Form.DEFLATED ? Zlib.deflate(body) : body);
+                    List.of(form == Form.DEFLATED ? Zlib.deflate(body) : body));
             return new Outgoing(converted, form);
         } catch (MalformedFrameException e) {
             throw new MessageFormatException(
@@ -248,13 +248,15 @@ public final class CoreMessageConverter {
      * expired, so no application sees it.
      */
     public static CoreWireMessage prompt(String queue) {
-        return new CoreWireMessage(0, queue, null, (byte) 0, false, 1, 0, 9, new HashMap<>(0), ByteBuffer.allocate(0));
+        return new CoreWireMessage(
+                0, queue, null, (byte) 0, false, 1, 0, 9, new HashMap<>(0), List.of(ByteBuffer.allocate(0)));
     }
 
     /** What ends a forced delivery. Its priority keeps it behind the messages in the client's buffer. */
     public static CoreWireMessage marker(String queue, long sequence) {
         Map<String, @Nullable Object> properties = new HashMap<>(2);
         properties.put(MARKER, sequence);
-        return new CoreWireMessage(0, queue, null, (byte) 0, false, 0, 0, 0, properties, ByteBuffer.allocate(0));
+        return new CoreWireMessage(
+                0, queue, null, (byte) 0, false, 0, 0, 0, properties, List.of(ByteBuffer.allocate(0)));
     }
 }

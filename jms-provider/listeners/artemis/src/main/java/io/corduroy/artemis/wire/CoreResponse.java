@@ -7,20 +7,17 @@ import org.jspecify.annotations.Nullable;
 
 /** What the server sends: responses, and packets that no request awaits. */
 public sealed interface CoreResponse {
-    /** The version that this server reports. It spares the listener all later layouts. */
+    /** The version that this server reports. Clients then use no later packet layouts. */
     int VERSION = 132;
 
-    /** That of Artemis 2.7. */
+    /** The version of Artemis 2.7, the oldest supported client. */
     int OLDEST_VERSION = 130;
 
     /** The refusal of an older client. */
     String TOO_OLD = "clients before Artemis 2.7 are not supported; upgrade the client";
 
-    /** The packet's type. */
-    int type();
-
-    /** Writes the fields behind the header. */
-    void write(WireOutput out);
+    /** Writes the header, which has the packet's type, and then the fields. */
+    void write(WireOutput out, long channel);
 
     /** The size of its large field, which saves growing the buffer. */
     default int payloadBytes() {
@@ -35,7 +32,7 @@ public sealed interface CoreResponse {
         public ByteBuffer encode() {
             int payloadBytes = response.payloadBytes();
             WireOutput out = new WireOutput(payloadBytes == 0 ? HEAD_BYTES / 8 : payloadBytes + HEAD_BYTES);
-            response.write(out.writeInt(0).writeByte(response.type()).writeLong(channel));
+            response.write(out, channel);
             return out.toBuffer().putInt(0, out.size() - Integer.BYTES);
         }
     }
@@ -43,26 +40,16 @@ public sealed interface CoreResponse {
     /** A heartbeat. */
     record Ping(long timeToLiveMs) implements CoreResponse {
         @Override
-        public int type() {
-            return 10;
-        }
-
-        @Override
-        public void write(WireOutput out) {
-            out.writeLong(timeToLiveMs);
+        public void write(WireOutput out, long channel) {
+            out.beginPacket(10, channel).writeLong(timeToLiveMs);
         }
     }
 
     /** The client closes a consumer whose queue is gone. */
     record ConsumerEnded(long consumer) implements CoreResponse {
         @Override
-        public int type() {
-            return 12;
-        }
-
-        @Override
-        public void write(WireOutput out) {
-            out.writeLong(consumer);
+        public void write(WireOutput out, long channel) {
+            out.beginPacket(12, channel).writeLong(consumer);
         }
     }
 
@@ -72,91 +59,59 @@ public sealed interface CoreResponse {
      */
     record Disconnect() implements CoreResponse {
         @Override
-        public int type() {
-            return 11;
-        }
-
-        @Override
-        public void write(WireOutput out) {
-            out.writeNullableText("none");
+        public void write(WireOutput out, long channel) {
+            out.beginPacket(11, channel).writeNullableText("none");
         }
     }
 
     /** Fails the request with this correlation, and also any call that waits on the channel. */
     record Refused(int code, String text, long correlation) implements CoreResponse {
         @Override
-        public int type() {
-            return 20;
-        }
-
-        @Override
-        public void write(WireOutput out) {
-            out.writeInt(code).writeNullableString(text).writeLong(correlation);
+        public void write(WireOutput out, long channel) {
+            out.beginPacket(20, channel)
+                    .writeInt(code)
+                    .writeNullableString(text)
+                    .writeLong(correlation);
         }
     }
 
     /** A request has succeeded. */
     record Done(long correlation) implements CoreResponse {
         @Override
-        public int type() {
-            return 21;
-        }
-
-        @Override
-        public void write(WireOutput out) {
-            out.writeLong(correlation);
+        public void write(WireOutput out, long channel) {
+            out.beginPacket(21, channel).writeLong(correlation);
         }
     }
 
     /** The client forgets its packets through this one, counted from 0, and reports their sends as successful. */
     record Confirmed(int lastPacket) implements CoreResponse {
         @Override
-        public int type() {
-            return 22;
-        }
-
-        @Override
-        public void write(WireOutput out) {
-            out.writeInt(lastPacket);
+        public void write(WireOutput out, long channel) {
+            out.beginPacket(22, channel).writeInt(lastPacket);
         }
     }
 
     /** The session's channel is open. */
     record SessionCreated() implements CoreResponse {
         @Override
-        public int type() {
-            return 31;
-        }
-
-        @Override
-        public void write(WireOutput out) {
-            out.writeInt(VERSION);
+        public void write(WireOutput out, long channel) {
+            out.beginPacket(31, channel).writeInt(VERSION);
         }
     }
 
     /** The client has to create its session again. */
     record NotReattached() implements CoreResponse {
         @Override
-        public int type() {
-            return 33;
-        }
-
-        @Override
-        public void write(WireOutput out) {
-            out.writeInt(-1).writeBoolean(false);
+        public void write(WireOutput out, long channel) {
+            out.beginPacket(33, channel).writeInt(-1).writeBoolean(false);
         }
     }
 
     /** The client may continue on this node. */
     record FailoverAllowed() implements CoreResponse {
         @Override
-        public int type() {
-            return -5;
-        }
-
-        @Override
-        public void write(WireOutput out) {
-            out.writeBoolean(true);
+        public void write(WireOutput out, long channel) {
+            out.beginPacket(-5, channel).writeBoolean(true);
         }
     }
 
@@ -188,13 +143,11 @@ public sealed interface CoreResponse {
             @Nullable Connector backup,
             int clientVersion) implements CoreResponse {
         @Override
-        public int type() {
-            return clientVersion > OLDEST_VERSION ? -17 : 122;
-        }
-
-        @Override
-        public void write(WireOutput out) {
-            out.writeBoolean(false).writeString(id).writeLong(event);
+        public void write(WireOutput out, long channel) {
+            out.beginPacket(clientVersion > OLDEST_VERSION ? -17 : 122, channel)
+                    .writeBoolean(false)
+                    .writeString(id)
+                    .writeLong(event);
             write(out, primary);
             write(out, backup);
             out.writeBoolean(true).writeNullableString(null).writeNullableString(null);
@@ -214,13 +167,8 @@ public sealed interface CoreResponse {
     /** It always offers automatic creation, which fails later if it is not allowed. */
     record AddressInfo(boolean exists, List<String> queues) implements CoreResponse {
         @Override
-        public int type() {
-            return -15;
-        }
-
-        @Override
-        public void write(WireOutput out) {
-            out.writeBoolean(exists).writeInt(queues.size());
+        public void write(WireOutput out, long channel) {
+            out.beginPacket(-15, channel).writeBoolean(exists).writeInt(queues.size());
             queues.forEach(out::writeText);
             out.writeBoolean(true).writeBoolean(true).writeBoolean(false).writeInt(-1);
             out.writeBoolean(true).writeBoolean(false).writeBoolean(true).writeBoolean(false); // exclusive, last value
@@ -251,13 +199,11 @@ public sealed interface CoreResponse {
         }
 
         @Override
-        public int type() {
-            return -14;
-        }
-
-        @Override
-        public void write(WireOutput out) {
-            out.writeBoolean(!address.isEmpty()).writeBoolean(durable).writeBoolean(temporary);
+        public void write(WireOutput out, long channel) {
+            out.beginPacket(-14, channel)
+                    .writeBoolean(!address.isEmpty())
+                    .writeBoolean(durable)
+                    .writeBoolean(temporary);
             out.writeInt((int) consumers).writeLong(messages);
             out.writeNullableText(filter.isEmpty() ? null : filter);
             out.writeNullableText(address.isEmpty() ? null : address).writeNullableText(queue);
@@ -273,17 +219,13 @@ public sealed interface CoreResponse {
     /** A whole message. */
     record Deliver(long consumer, int deliveryCount, CoreWireMessage message) implements CoreResponse {
         @Override
-        public int type() {
-            return 75;
-        }
-
-        @Override
         public int payloadBytes() {
             return message.body().remaining() + 1;
         }
 
         @Override
-        public void write(WireOutput out) {
+        public void write(WireOutput out, long channel) {
+            out.beginPacket(75, channel);
             message.write(out).writeLong(consumer).writeInt(deliveryCount);
         }
     }
@@ -291,12 +233,8 @@ public sealed interface CoreResponse {
     /** A message without its body, which follows in chunks. */
     record DeliverLarge(long consumer, int deliveryCount, CoreWireMessage message) implements CoreResponse {
         @Override
-        public int type() {
-            return 76;
-        }
-
-        @Override
-        public void write(WireOutput out) {
+        public void write(WireOutput out, long channel) {
+            out.beginPacket(76, channel);
             message.writeHead(out.writeLong(consumer)
                     .writeInt(deliveryCount)
                     .writeLong(message.body().remaining()));
@@ -306,57 +244,37 @@ public sealed interface CoreResponse {
     /** A part of a large body. */
     record DeliverChunk(long consumer, ByteBuffer bytes, boolean last) implements CoreResponse {
         @Override
-        public int type() {
-            return 77;
-        }
-
-        @Override
         public int payloadBytes() {
             return bytes.remaining();
         }
 
         @Override
-        public void write(WireOutput out) {
-            out.writeSized(bytes).writeBoolean(!last).writeLong(consumer);
+        public void write(WireOutput out, long channel) {
+            out.beginPacket(77, channel).writeSized(bytes).writeBoolean(!last).writeLong(consumer);
         }
     }
 
     /** Grants credit to send to an address. If that is full, the client's next send throws. */
     record ProducerCredit(int bytes, String address, boolean full) implements CoreResponse {
         @Override
-        public int type() {
-            return full ? 82 : 80;
-        }
-
-        @Override
-        public void write(WireOutput out) {
-            out.writeInt(bytes).writeText(address);
+        public void write(WireOutput out, long channel) {
+            out.beginPacket(full ? 82 : 80, channel).writeInt(bytes).writeText(address);
         }
     }
 
     /** The outcome of an XA call, with its X/Open code. */
     record XaDone(boolean error, int code, String text) implements CoreResponse {
         @Override
-        public int type() {
-            return 55;
-        }
-
-        @Override
-        public void write(WireOutput out) {
-            out.writeBoolean(error).writeInt(code).writeNullableString(text);
+        public void write(WireOutput out, long channel) {
+            out.beginPacket(55, channel).writeBoolean(error).writeInt(code).writeNullableString(text);
         }
     }
 
     /** The branches that are in doubt. */
     record XaBranches(List<BranchId> branches) implements CoreResponse {
         @Override
-        public int type() {
-            return 62;
-        }
-
-        @Override
-        public void write(WireOutput out) {
-            out.writeInt(branches.size());
+        public void write(WireOutput out, long channel) {
+            out.beginPacket(62, channel).writeInt(branches.size());
             for (BranchId each : branches) {
                 out.writeInt(each.formatId());
                 out.writeSized(ByteBuffer.wrap(each.qualifier())).writeSized(ByteBuffer.wrap(each.globalTransaction()));
@@ -367,26 +285,16 @@ public sealed interface CoreResponse {
     /** The timeout was accepted. */
     record XaTimeoutSet() implements CoreResponse {
         @Override
-        public int type() {
-            return 64;
-        }
-
-        @Override
-        public void write(WireOutput out) {
-            out.writeBoolean(true);
+        public void write(WireOutput out, long channel) {
+            out.beginPacket(64, channel).writeBoolean(true);
         }
     }
 
     /** The session's timeout. */
     record XaTimeout(int seconds) implements CoreResponse {
         @Override
-        public int type() {
-            return 66;
-        }
-
-        @Override
-        public void write(WireOutput out) {
-            out.writeInt(seconds);
+        public void write(WireOutput out, long channel) {
+            out.beginPacket(66, channel).writeInt(seconds);
         }
     }
 }

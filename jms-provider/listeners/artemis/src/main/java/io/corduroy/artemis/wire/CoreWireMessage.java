@@ -41,21 +41,6 @@ public record CoreWireMessage(
     /** What a buffer and its array take beside their bytes. */
     private static final int PART_BYTES = 80;
 
-    /** A message whose body is in one part. */
-    public CoreWireMessage(
-            long number,
-            String address,
-            @Nullable UUID id,
-            byte type,
-            boolean durable,
-            long expirationMs,
-            long timestampMs,
-            int priority,
-            Map<String, @Nullable Object> properties,
-            ByteBuffer body) {
-        this(number, address, id, type, durable, expirationMs, timestampMs, priority, properties, List.of(body));
-    }
-
     /** The size of the body. */
     public int bodyBytes() {
         int bytes = 0;
@@ -119,7 +104,7 @@ public record CoreWireMessage(
                 in.readLong(),
                 in.readByte(),
                 CoreValues.readMap(in, MAX_PROPERTIES),
-                body);
+                List.of(body));
     }
 
     WireOutput write(WireOutput out) {

@@ -42,6 +42,11 @@ public final class WireOutput {
         return writeByte(value ? 1 : 0);
     }
 
+    /** Writes a packet's header. {@link CoreResponse.Packet#encode} fills in the length. */
+    WireOutput beginPacket(int type, long channel) {
+        return writeInt(0).writeByte(type).writeLong(channel);
+    }
+
     WireOutput writeShort(int value) {
         room(Short.BYTES).putShort((short) value);
         return this;

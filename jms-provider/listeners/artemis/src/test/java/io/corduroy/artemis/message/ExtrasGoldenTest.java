@@ -82,7 +82,7 @@ class ExtrasGoldenTest {
         Map<String, @Nullable Object> routed = new LinkedHashMap<>(properties);
         routed.put("_AMQ_ROUTING_TYPE", (byte) 1);
         return stored(new CoreWireMessage(
-                0, "q", new UUID(1, 2), (byte) type, true, 0, timestampMs, 4, routed, ByteBuffer.allocate(1)));
+                0, "q", new UUID(1, 2), (byte) type, true, 0, timestampMs, 4, routed, List.of(ByteBuffer.allocate(1))));
     }
 
     private static ForeignHeader stored(CoreWireMessage message) throws JMSException {

@@ -10,13 +10,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** The live nodes that have a Kafka listener. Any thread. */
-public final class BrokerList {
-
-    private final Supplier<Map<Integer, ListenAddress>> advertised;
-
-    public BrokerList(Supplier<Map<Integer, ListenAddress>> advertised) {
-        this.advertised = advertised;
-    }
+public record BrokerList(Supplier<Map<Integer, ListenAddress>> advertised) {
 
     /** The cluster's ID as Kafka clients know it. */
     public static String clusterId(Topology topology) {

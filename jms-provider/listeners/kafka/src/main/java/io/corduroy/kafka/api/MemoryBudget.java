@@ -10,10 +10,6 @@ public final class MemoryBudget {
     private final MemoryPool.Account account;
     private final Queue<Runnable> line = new ConcurrentLinkedQueue<>();
 
-    public MemoryBudget(long limitBytes) {
-        this(MemoryPool.alone(limitBytes));
-    }
-
     public MemoryBudget(MemoryPool.Account account) {
         this.account = account;
     }

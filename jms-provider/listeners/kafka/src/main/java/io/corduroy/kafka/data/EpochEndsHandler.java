@@ -4,8 +4,6 @@ import io.corduroy.kafka.api.ApiHandler;
 import io.corduroy.kafka.api.Call;
 import io.corduroy.kafka.api.Futures;
 import io.corduroy.kafka.api.KeyedLists;
-import io.corduroy.protocol.frame.ClientFrame;
-import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.stream.Streams;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData;
@@ -52,16 +50,8 @@ final class EpochEndsHandler implements ApiHandler<OffsetForLeaderEpochRequestDa
                         topic,
                         wanted.partition(),
                         wanted.currentLeaderEpoch(),
-                        queuePartition -> call.session()
-                                .request(
-                                        queuePartition.logPartition(),
-                                        ServerFrame.OffsetFound.class,
-                                        id -> new ClientFrame.FindOffset(
-                                                queuePartition.logPartition(),
-                                                id,
-                                                queuePartition.destinationId(),
-                                                Streams.LATEST,
-                                                true))
+                        queuePartition -> queuePartition
+                                .findOffset(call, Streams.LATEST, true)
                                 .thenApply(found -> epoch < 0
                                         ? result
                                         : result.setLeaderEpoch(epoch)

@@ -4,8 +4,6 @@ import io.corduroy.kafka.api.ApiHandler;
 import io.corduroy.kafka.api.Call;
 import io.corduroy.kafka.api.Futures;
 import io.corduroy.kafka.topic.LeaderEpochs;
-import io.corduroy.protocol.frame.ClientFrame;
-import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.stream.Streams;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.IsolationLevel;
@@ -49,16 +47,8 @@ final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequestData> {
                         topic,
                         wanted.partitionIndex(),
                         wanted.currentLeaderEpoch(),
-                        queuePartition -> call.session()
-                                .request(
-                                        queuePartition.logPartition(),
-                                        ServerFrame.OffsetFound.class,
-                                        id -> new ClientFrame.FindOffset(
-                                                queuePartition.logPartition(),
-                                                id,
-                                                queuePartition.destinationId(),
-                                                timestampMs,
-                                                uncommitted))
+                        queuePartition -> queuePartition
+                                .findOffset(call, timestampMs, uncommitted)
                                 .thenApply(found ->
                                         isOfRemoteStorage(wanted.timestamp()) || found.offset() == Streams.NOT_FOUND
                                                 ? result

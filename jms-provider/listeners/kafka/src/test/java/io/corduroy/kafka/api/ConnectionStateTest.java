@@ -2,13 +2,14 @@ package io.corduroy.kafka.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.transport.budget.MemoryPool;
 import org.junit.jupiter.api.Test;
 
 class ConnectionStateTest {
 
     @Test
     void theExcessCountsMultiplesOfTheLimit() {
-        ConnectionState connection = new ConnectionState(new MemoryBudget(100));
+        ConnectionState connection = new ConnectionState(new MemoryBudget(MemoryPool.alone(100)));
 
         connection.hold(100);
         assertThat(connection.memoryExcess()).isZero();
@@ -20,7 +21,7 @@ class ConnectionStateTest {
 
     @Test
     void aClosedConnectionReturnsItsMemoryExactlyOnce() {
-        MemoryBudget budget = new MemoryBudget(100);
+        MemoryBudget budget = new MemoryBudget(MemoryPool.alone(100));
         ConnectionState closing = new ConnectionState(budget);
         ConnectionState other = new ConnectionState(budget);
         closing.hold(60);

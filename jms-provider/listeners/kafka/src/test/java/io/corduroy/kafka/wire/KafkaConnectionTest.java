@@ -32,6 +32,7 @@ import io.corduroy.transport.LinkOptions;
 import io.corduroy.transport.RefusalLog;
 import io.corduroy.transport.SocketLimit;
 import io.corduroy.transport.budget.BufferBudget;
+import io.corduroy.transport.budget.MemoryPool;
 import io.corduroy.transport.loop.Cancellable;
 import io.corduroy.transport.loop.Loop;
 import io.corduroy.transport.loop.Loops;
@@ -67,7 +68,7 @@ class KafkaConnectionTest {
     private final ManualLoop loop = new ManualLoop();
     private final ApiTable apis = new ApiTable(Heap.ofProcess());
     private final Socket socket = new Socket();
-    private final MemoryBudget budget = new MemoryBudget(BUDGET_BYTES);
+    private final MemoryBudget budget = new MemoryBudget(MemoryPool.alone(BUDGET_BYTES));
     private final NodeAccess access = new NodeAccess();
     private final ListenerContext context = context();
 
@@ -268,7 +269,10 @@ class KafkaConnectionTest {
                 apis,
                 budget,
                 new RequestMemory.Budgets(
-                        new BufferBudget(BUDGET_BYTES, BUDGET_BYTES), budget, budget, new MemoryBudget(BUDGET_BYTES)),
+                        new BufferBudget(BUDGET_BYTES, BUDGET_BYTES),
+                        budget,
+                        budget,
+                        new MemoryBudget(MemoryPool.alone(BUDGET_BYTES))),
                 new RefusalLog(),
                 link);
     }

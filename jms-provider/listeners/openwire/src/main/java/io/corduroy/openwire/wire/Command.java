@@ -22,15 +22,6 @@ public sealed interface Command {
         return false;
     }
 
-    /** Whether a client may send this before it has logged in. */
-    default boolean isAllowedBeforeLogin() {
-        return this instanceof WireFormatInfo
-                || this instanceof KeepAliveInfo
-                || this instanceof ShutdownInfo
-                || this instanceof ConnectionInfo
-                || this instanceof ConnectionControl;
-    }
-
     // Both directions
 
     /** The first frame of each side; see {@link Negotiation}. Absent numbers are 0 and absent texts empty. */
@@ -264,12 +255,7 @@ public sealed interface Command {
             @Nullable WireDestination destination,
             @Nullable WireMessage message,
             boolean firstOfGroup)
-            implements Command {
-        public MessageDispatch(
-                ConsumerId consumerId, @Nullable WireDestination destination, @Nullable WireMessage message) {
-            this(consumerId, destination, message, false);
-        }
-    }
+            implements Command {}
 
     /** Tells an advisory consumer that a temporary destination exists or is gone; the sequence numbers the advisory message. */
     record TemporaryAdvisory(ConsumerId consumerId, WireDestination temporary, boolean add, long sequence)

@@ -98,7 +98,7 @@ final class CommandWriter {
                 false,
                 0,
                 null);
-        dispatch(new Command.MessageDispatch(advisory.consumerId(), topic, message), advisory);
+        dispatch(new Command.MessageDispatch(advisory.consumerId(), topic, message, false), advisory);
     }
 
     private void dispatch(Command.MessageDispatch dispatch, Command.@Nullable TemporaryAdvisory advisory) {

@@ -1,15 +1,12 @@
 package io.corduroy.openwire.wire;
 
-import io.corduroy.transport.codec.FrameOutput;
-import java.nio.ByteBuffer;
+import io.corduroy.protocol.codec.ByteCounter;
 
 /** Measures a dispatch as the client does, without its length prefix. */
-public final class FrameSize implements FrameOutput {
+public final class FrameSize {
 
     /** More than the few texts of a dispatch can have, at 64 KiB each. */
     private static final int MAX_HEADER_BYTES = 1 << 20;
-
-    private long bytes;
 
     private FrameSize() {}
 
@@ -18,38 +15,8 @@ public final class FrameSize implements FrameOutput {
         if (dispatch.message() != null && dispatch.message().payloadBytes() < limit - MAX_HEADER_BYTES) {
             return 0;
         }
-        FrameSize size = new FrameSize();
+        ByteCounter size = new ByteCounter();
         new CommandWriter(size).write(dispatch);
-        return size.bytes;
-    }
-
-    @Override
-    public void writeByte(int value) {
-        bytes += Byte.BYTES;
-    }
-
-    @Override
-    public void writeShort(int value) {
-        bytes += Short.BYTES;
-    }
-
-    @Override
-    public void writeInt(int value) {
-        bytes += Integer.BYTES;
-    }
-
-    @Override
-    public void writeLong(long value) {
-        bytes += Long.BYTES;
-    }
-
-    @Override
-    public void writeBytes(byte[] source, int offset, int length) {
-        bytes += length;
-    }
-
-    @Override
-    public void writePayload(ByteBuffer payload) {
-        bytes += payload.remaining();
+        return size.bytes();
     }
 }

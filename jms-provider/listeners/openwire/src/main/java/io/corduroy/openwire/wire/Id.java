@@ -16,18 +16,10 @@ public sealed interface Id {
     record SessionId(String connectionId, long value) implements Id {}
 
     /** A consumer or browser. */
-    record ConsumerId(String connectionId, long sessionId, long value) implements Id {
-        public SessionId session() {
-            return new SessionId(connectionId, sessionId);
-        }
-    }
+    record ConsumerId(String connectionId, long sessionId, long value) implements Id {}
 
     /** A producer. */
-    record ProducerId(String connectionId, long sessionId, long value) implements Id {
-        public SessionId session() {
-            return new SessionId(connectionId, sessionId);
-        }
-    }
+    record ProducerId(String connectionId, long sessionId, long value) implements Id {}
 
     /**
      * Clients compare these by producer and producer sequence alone.

@@ -6,25 +6,17 @@ import io.corduroy.transport.codec.MalformedFrameException;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** The broker's side of OpenWire: decodes what clients send and encodes what brokers send. Decoded commands own their bytes. */
-public final class OpenWireCodec implements FrameCodec<Command> {
+/**
+ * The broker's side of OpenWire: decodes what clients send and encodes what brokers send. Decoded commands own their bytes.
+ *
+ * @param maxFrameBytes the size of the largest frame that it accepts
+ */
+public record OpenWireCodec(int maxFrameBytes) implements FrameCodec<Command> {
     private static final int USUAL_COMMAND_BYTES = 64;
     private static final int USUAL_HEADER_BYTES = 384;
 
     /** Room for a send's producer, destination and transaction. */
     private static final int HEAD_BYTES = 64 << 10;
-
-    private final int maxFrameBytes;
-
-    /** A codec that accepts frames up to a size. */
-    public OpenWireCodec(int maxFrameBytes) {
-        this.maxFrameBytes = maxFrameBytes;
-    }
-
-    @Override
-    public int maxFrameBytes() {
-        return maxFrameBytes;
-    }
 
     /** A dispatch is larger than its send, and other protocols' messages may be larger still. */
     @Override

@@ -293,7 +293,7 @@ class OpenWireMessageConverterTest {
         WireMessage wire = OpenWireMessageConverter.toWire(
                 new InboundMessage(delivery, head, head.body(), stored.destination), destination, sequence, version);
         MessageDispatch dispatch = (MessageDispatch)
-                classic.receive(new Command.MessageDispatch(new Id.ConsumerId("c", 1, 1), destination, wire));
+                classic.receive(new Command.MessageDispatch(new Id.ConsumerId("c", 1, 1), destination, wire, false));
         dispatch.getMessage().setReadOnlyBody(true);
         return (ActiveMQMessage) dispatch.getMessage();
     }

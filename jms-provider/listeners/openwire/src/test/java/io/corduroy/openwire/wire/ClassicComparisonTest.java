@@ -71,8 +71,8 @@ class ClassicComparisonTest {
                     new Command.ShutdownInfo(0, false),
                     new Command.ConsumerControl(0, false, consumer, destination, number > 0, round),
                     new Command.BrokerInfo("id", "url", classic.text(true)),
-                    new Command.MessageDispatch(consumer, null, null),
-                    new Command.MessageDispatch(consumer, destination, send.message()))) {
+                    new Command.MessageDispatch(consumer, null, null, false),
+                    new Command.MessageDispatch(consumer, destination, send.message(), false))) {
                 assertSame(command, classic.receive(command), command.getClass().getSimpleName());
             }
         }

@@ -100,7 +100,7 @@ class MalformedFramesTest {
             Command.Unsupported decoded = (Command.Unsupported) classic.send(classic.fill(command));
             assertThat(decoded.name()).startsWith(command.getClass().getSimpleName());
             assertThat(decoded.commandId()).isEqualTo(command.getCommandId());
-            assertThat(decoded.isAllowedBeforeLogin()).isFalse();
+            assertThat(isAllowedBeforeLogin(decoded)).isFalse();
         }
     }
 
@@ -128,5 +128,13 @@ class MalformedFramesTest {
         } catch (MalformedFrameException e) {
             return false;
         }
+    }
+
+    private static boolean isAllowedBeforeLogin(Command command) {
+        return command instanceof Command.WireFormatInfo
+                || command instanceof Command.KeepAliveInfo
+                || command instanceof Command.ShutdownInfo
+                || command instanceof Command.ConnectionInfo
+                || command instanceof Command.ConnectionControl;
     }
 }

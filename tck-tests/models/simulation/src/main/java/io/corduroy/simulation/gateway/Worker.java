@@ -262,7 +262,7 @@ final class Worker extends ClassicClient {
             buffer.addAll(
                     0,
                     delivered.stream()
-                            .map(each -> new Command.MessageDispatch(own, each.destination(), each))
+                            .map(each -> new Command.MessageDispatch(own, each.destination(), each, false))
                             .toList());
         } else {
             name(delivered);
