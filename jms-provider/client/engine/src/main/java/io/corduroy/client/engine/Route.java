@@ -25,11 +25,6 @@ public record Route(PartitionSet partitionSet, int own, int ownQueuePartition, b
      */
     public record Target(DestinationName destination, int partition) {}
 
-    /** A route with at most one queue partition per partition. */
-    public Route(PartitionSet layout, int own) {
-        this(layout, own, layout.partitions().indexOf(own), false);
-    }
-
     /** The same route for a session that sends to another queue partition. */
     public Route withOwnQueuePartition(int queuePartition) {
         return new Route(partitionSet, partitionSet.partitions().get(queuePartition), queuePartition, explicit);

@@ -15,11 +15,6 @@ public final class SendRuns {
     private int openLink;
     private int openBytes;
 
-    /** @param out takes a frame and the number of its link */
-    public SendRuns(ObjIntConsumer<ClientFrame> out) {
-        this(out, EngineTuning.DEFAULTS);
-    }
-
     /** The same with other thresholds. */
     public SendRuns(ObjIntConsumer<ClientFrame> out, EngineTuning tuning) {
         this.out = out;

@@ -20,35 +20,19 @@ import java.util.function.LongFunction;
  * the client, and producers. Then pipelines consumers with their claims, unconfirmed sends, queued requests and
  * Resumed.
  */
-final class SessionResumer {
+record SessionResumer(
+        PendingRequests requests,
+        ResourceRegistry registry,
+        CreditController credits,
+        ConsumerCloser ends,
+        InterruptionReporter interruptions,
+        EngineOutbox outbox) {
 
     private static final Log LOG = Log.of(SessionResumer.class);
 
     private static final Failure ROLLED_BACK = Failure.refused(
             ErrorCode.TRANSACTION_ROLLED_BACK,
             "the connection was lost for so long that the broker rolled the transaction back; retry the transaction");
-
-    private final PendingRequests requests;
-    private final ResourceRegistry registry;
-    private final CreditController credits;
-    private final ConsumerCloser ends;
-    private final InterruptionReporter interruptions;
-    private final EngineOutbox outbox;
-
-    SessionResumer(
-            PendingRequests requests,
-            ResourceRegistry registry,
-            CreditController credits,
-            ConsumerCloser ends,
-            InterruptionReporter interruptions,
-            EngineOutbox outbox) {
-        this.requests = requests;
-        this.registry = registry;
-        this.credits = credits;
-        this.ends = ends;
-        this.interruptions = interruptions;
-        this.outbox = outbox;
-    }
 
     void attach(PartitionAttachment attachment) {
         attachment.onAttaching();

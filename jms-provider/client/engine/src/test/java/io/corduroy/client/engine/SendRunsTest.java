@@ -15,7 +15,8 @@ import org.junit.jupiter.api.Test;
 
 class SendRunsTest {
     private final List<Map.Entry<Integer, ClientFrame>> written = new ArrayList<>();
-    private final SendRuns runs = new SendRuns((frame, link) -> written.add(Map.entry(link, frame)));
+    private final SendRuns runs =
+            new SendRuns((frame, link) -> written.add(Map.entry(link, frame)), EngineTuning.DEFAULTS);
 
     private static Send send(long sequence, int priority, int bytes) {
         return new Send(

@@ -5,6 +5,7 @@ import static io.corduroy.client.link.ConnectionCore.nowMs;
 import io.corduroy.client.engine.BrokerClock;
 import io.corduroy.client.engine.ClientEngine;
 import io.corduroy.client.engine.Delivery;
+import io.corduroy.client.engine.EngineTuning;
 import io.corduroy.client.engine.SendRuns;
 import io.corduroy.client.oauth.TokenCache;
 import io.corduroy.protocol.frame.ClientFrame;
@@ -41,7 +42,7 @@ final class EngineLinks {
 
     private final Map<Integer, EngineLink> links = new HashMap<>();
 
-    private final SendRuns runs = new SendRuns(this::write);
+    private final SendRuns runs = new SendRuns(this::write, EngineTuning.DEFAULTS);
     private final List<Frame> gathered = new ArrayList<>();
     private @Nullable Link<Frame> gatheredFor;
     private boolean closing;

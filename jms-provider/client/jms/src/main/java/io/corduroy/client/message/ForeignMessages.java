@@ -31,14 +31,10 @@ public final class ForeignMessages {
      *
      * @param message any provider's
      * @param allowList for object messages
+     * @param strictPropertyNames the connection's option of that name
      * @return the message itself if it is Corduroy's, otherwise a copy
      * @throws JMSException if the message cannot be read, or has content that cannot be sent
      */
-    public static CorduroyMessage toOurs(Message message, ObjectAllowList allowList) throws JMSException {
-        return toOurs(message, allowList, true);
-    }
-
-    /** Like {@link #toOurs(Message, ObjectAllowList)}, with the connection's {@code strictPropertyNames} option. */
     public static CorduroyMessage toOurs(Message message, ObjectAllowList allowList, boolean strictPropertyNames)
             throws JMSException {
         if (message instanceof CorduroyMessage ours) {

@@ -1,5 +1,6 @@
 package io.corduroy.client.message;
 
+import io.corduroy.protocol.message.MessageFields;
 import jakarta.jms.MessageFormatException;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -97,15 +98,7 @@ final class TypeConversions {
     }
 
     static boolean isPropertyValue(Object value) {
-        return value instanceof String
-                || value instanceof Boolean
-                || value instanceof Integer
-                || value instanceof Long
-                || value instanceof Double
-                || value instanceof Float
-                || value instanceof Short
-                || value instanceof Byte
-                || value instanceof Character;
+        return MessageFields.isPropertyValue(value) || value instanceof Character;
     }
 
     static boolean isBodyValue(Object value) {

@@ -39,19 +39,11 @@ public final class ConsumerQueue implements DeliveryTarget {
 
     private Optional<Failure> failure = Optional.empty();
 
-    public ConsumerQueue(Object lock) {
-        this(lock, () -> {});
-    }
-
     /**
      * @param onChange runs with the lock held when a message is added, put back or recalled, or the broker closes the
      *     consumer
+     * @param onWakeUp wakes a reader that does not wait on the lock; runs after changes, with or without the lock
      */
-    public ConsumerQueue(Object lock, Runnable onChange) {
-        this(lock, onChange, () -> {});
-    }
-
-    /** @param onWakeUp wakes a reader that does not wait on the lock; runs after changes, with or without the lock */
     public ConsumerQueue(Object lock, Runnable onChange, Runnable onWakeUp) {
         this.lock = lock;
         this.onChange = onChange;

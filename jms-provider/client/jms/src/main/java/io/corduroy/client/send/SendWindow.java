@@ -26,10 +26,6 @@ public final class SendWindow {
     /** Whether nothing was confirmed since a sender began to yield. */
     private boolean stalled;
 
-    public SendWindow(int maxCount, long maxBytes) {
-        this(() -> maxCount, maxBytes, () -> {});
-    }
-
     /**
      * Creates an empty window.
      *

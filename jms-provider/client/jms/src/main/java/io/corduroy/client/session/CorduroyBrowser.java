@@ -125,7 +125,7 @@ final class CorduroyBrowser implements QueueBrowser {
     @SuppressWarnings("JdkObsolete") // the interface asks for an Enumeration
     private final class BrowseEnumeration implements BrowsedMessages {
         private final Object lock = new Object();
-        private final ConsumerQueue arrived = new ConsumerQueue(lock);
+        private final ConsumerQueue arrived = new ConsumerQueue(lock, () -> {}, () -> {});
         private final int id = session.connection.nextConsumerId();
         private Optional<Message> next = Optional.empty();
         private Optional<Delivery> delivery = Optional.empty();

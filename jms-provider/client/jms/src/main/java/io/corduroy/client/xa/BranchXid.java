@@ -2,16 +2,9 @@ package io.corduroy.client.xa;
 
 import io.corduroy.protocol.value.BranchId;
 import javax.transaction.xa.Xid;
-import org.jspecify.annotations.Nullable;
 
 /** The XID of a branch that the broker has listed for recovery. */
-final class BranchXid implements Xid {
-
-    private final BranchId id;
-
-    BranchXid(BranchId id) {
-        this.id = id;
-    }
+record BranchXid(BranchId id) implements Xid {
 
     @Override
     public int getFormatId() {
@@ -26,16 +19,6 @@ final class BranchXid implements Xid {
     @Override
     public byte[] getBranchQualifier() {
         return id.qualifier();
-    }
-
-    @Override
-    public boolean equals(@Nullable Object other) {
-        return other instanceof BranchXid that && id.equals(that.id);
-    }
-
-    @Override
-    public int hashCode() {
-        return id.hashCode();
     }
 
     @Override

@@ -42,7 +42,7 @@ class ForeignMessagesTest {
     }
 
     private static CorduroyMessage toOurs(Message message) throws JMSException {
-        return ForeignMessages.toOurs(message, ObjectAllowList.defaults());
+        return ForeignMessages.toOurs(message, ObjectAllowList.defaults(), true);
     }
 
     @Test

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 /** What was taken and is not wanted now is the next one again, unless it comes from the broker once more. */
 class ConsumerQueueTest {
 
-    private final ConsumerQueue queue = new ConsumerQueue(this);
+    private final ConsumerQueue queue = new ConsumerQueue(this, () -> {}, () -> {});
 
     private static Delivery delivery(long sequence) {
         return TestMessages.delivery(1, 1, 4, sequence, 1, 1, 1, 1, 0, 0, 0, 0, 0, Origin.HERE, ByteBuffer.allocate(0));
@@ -63,7 +63,7 @@ class ConsumerQueueTest {
     @Test
     void tellsItsSessionWhenThereIsSomethingToDo() {
         int[] told = {0};
-        ConsumerQueue watched = new ConsumerQueue(this, () -> told[0]++);
+        ConsumerQueue watched = new ConsumerQueue(this, () -> told[0]++, () -> {});
 
         watched.offer(delivery(1));
         assertThat(told[0]).isEqualTo(1);

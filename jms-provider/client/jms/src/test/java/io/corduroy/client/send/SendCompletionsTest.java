@@ -13,7 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class SendCompletionsTest {
-    private final SendWindow window = new SendWindow(10, 1_000);
+    private final SendWindow window = new SendWindow(() -> 10, 1_000, () -> {});
     private final ArrayDeque<Runnable> afterBurst = new ArrayDeque<>();
     private final ArrayDeque<Runnable> sessionThread = new ArrayDeque<>();
     private final SendCompletions completions = new SendCompletions(window, afterBurst::add, sessionThread::add);

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class SessionRoutesTest {
     private final SessionRoutes routes = new SessionRoutes();
-    private final Route plain = new Route(new PartitionSet(List.of(1)), 1);
+    private final Route plain = route(new PartitionSet(List.of(1)), 1);
 
     private static DestinationName temporary(int number) {
         return new DestinationName(DestinationName.Kind.TEMPORARY_QUEUE, "reply-" + number);
@@ -29,7 +29,7 @@ class SessionRoutesTest {
 
     @Test
     void keepsTheRouteOfAPartitionedQueue() {
-        Route partitioned = new Route(new PartitionSet(List.of(1, 2)), 2);
+        Route partitioned = route(new PartitionSet(List.of(1, 2)), 2);
         for (int i = 0; i <= 10_000; i++) {
             routes.put(new DestinationName(DestinationName.Kind.QUEUE, "q" + i), i == 0 ? partitioned : plain);
         }
@@ -45,12 +45,17 @@ class SessionRoutesTest {
         SessionRoutes known = new SessionRoutes();
         DestinationName orders = new DestinationName(DestinationName.Kind.QUEUE, "orders");
         for (int former = 2; former <= 3; former++) {
-            known.put(orders, new Route(PartitionSet.of(1, 3, 3), former));
+            known.put(orders, route(PartitionSet.of(1, 3, 3), former));
             known.remove(orders);
 
-            assertThat(known.continuing(orders, new Route(PartitionSet.of(1, 2, 3), 1))
+            assertThat(known.continuing(orders, route(PartitionSet.of(1, 2, 3), 1))
                             .own())
                     .isEqualTo(former == 2 ? 2 : 1);
         }
+    }
+
+    /** A route with at most one queue partition per partition. */
+    private static Route route(PartitionSet layout, int own) {
+        return new Route(layout, own, layout.partitions().indexOf(own), false);
     }
 }

@@ -13,20 +13,15 @@ import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Resolves Artemis's {@code address::queue}: to a queue if it is anycast, to a shared durable subscription if it is multicast. */
-final class QualifiedNames {
+/**
+ * Resolves Artemis's {@code address::queue}: to a queue if it is anycast, to a shared durable subscription if it is multicast.
+ *
+ * @param createsQueues whether a send may create the queue of another address, in which case names such as a::created
+ *     and b::created share one queue
+ */
+record QualifiedNames(BrokerCatalog catalog, boolean createsQueues) {
     /** Artemis names a subscription's queue {@code clientID.name}, with a backslash before other dots. */
     private static final Pattern UNESCAPED_DOT = Pattern.compile("(?<!\\\\)\\.");
-
-    private final BrokerCatalog catalog;
-
-    /** Whether a send may create the queue of another address, where names such as a::created and b::created would then meet. */
-    private final boolean createsQueues;
-
-    QualifiedNames(BrokerCatalog catalog, boolean createsQueues) {
-        this.createsQueues = createsQueues;
-        this.catalog = catalog;
-    }
 
     void forProducer(ForeignName name, Completion<List<DestinationName>> completion) {
         Completion<Boolean> isQueue = checking(completion, queue -> {
