@@ -15,8 +15,6 @@ final class CompletionCommand extends Subcommand implements Runnable {
 
     @Override
     public void run() {
-        spec.commandLine()
-                .getOut()
-                .print(AutoComplete.bash(spec.root().name(), spec.root().commandLine()));
+        out().print(AutoComplete.bash(spec.root().name(), spec.root().commandLine()));
     }
 }

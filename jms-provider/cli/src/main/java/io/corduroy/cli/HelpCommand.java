@@ -29,7 +29,7 @@ final class HelpCommand extends Subcommand implements Callable<Integer> {
             }
             explained = next;
         }
-        explained.usage(spec.commandLine().getOut());
+        explained.usage(out());
         return ExitCode.OK;
     }
 }

@@ -6,6 +6,8 @@ import io.corduroy.cli.admin.SpellingWarnings;
 import io.corduroy.cli.brokerconfig.MigrateConfig;
 import io.corduroy.cli.cluster.ClusterCommand;
 import io.corduroy.cli.command.CommandFailure;
+import io.corduroy.cli.command.DestinationArgument;
+import io.corduroy.cli.command.DurationArgument;
 import io.corduroy.cli.command.ExitCode;
 import io.corduroy.cli.definitions.DefinitionsCommand;
 import io.corduroy.cli.logdump.LogCommand;
@@ -133,6 +135,8 @@ public final class Main implements Runnable {
         if (commandLine.getSubcommands().isEmpty()) {
             addCommands(commandLine, name -> true);
         }
+        commandLine.registerConverter(DestinationArgument.class, DestinationArgument::parse);
+        commandLine.registerConverter(DurationArgument.class, DurationArgument::parse);
         commandLine.setCaseInsensitiveEnumValuesAllowed(true);
         commandLine.setUsageHelpAutoWidth(true);
         commandLine.setExecutionExceptionHandler(

@@ -61,10 +61,13 @@ public final class VerbCommand implements Callable<Integer> {
 
     private final Map<String, String> fixed;
 
+    private final VerbSpec verbSpec;
+
     /** @param fixed arguments that the command implies */
     VerbCommand(AdminVerb verb, Map<String, String> fixed) {
         this.fixed = fixed;
         this.verb = verb;
+        this.verbSpec = VerbSpec.of(verb);
     }
 
     @Override
@@ -83,30 +86,29 @@ public final class VerbCommand implements Callable<Integer> {
     }
 
     private int execute(AdminConnection connection, Map<String, String> arguments) throws JMSException {
-        if (verb == AdminVerb.CLUSTER_GROW
-                && !GrowthNotice.announce(connection, new AdminRequest(verb, arguments), spec)) {
+        AdminRequest request = new AdminRequest(verb, arguments);
+        if (verb == AdminVerb.CLUSTER_GROW && !GrowthNotice.announce(connection, request, spec)) {
             return ExitCode.OK;
         }
-        RewindPrompt.confirm(connection, new AdminRequest(verb, arguments), spec);
+        RewindPrompt.confirm(connection, request, spec);
         List<Map<String, String>> rows = new ArrayList<>(connection.administer(verb, arguments));
         if (MovesWatch.isOf(verb)) {
             new MovesWatch(connection, spec.commandLine().getErr()).await();
         }
-        if (VerbSpec.of(verb).takesSettings()
-                && arguments.size() > VerbSpec.of(verb).required().size()) {
-            reportWarnings(connection, new AdminRequest(verb, arguments));
+        if (verbSpec.takesSettings() && arguments.size() > verbSpec.required().size()) {
+            reportWarnings(connection, request);
         }
-        if (VerbSpec.of(verb).columns().isEmpty()) {
+        if (verbSpec.columns().isEmpty()) {
             return ExitCode.OK;
         }
-        if (rows.isEmpty() && VerbSpec.of(verb).required().contains(AdminArgument.BRANCH)) {
+        if (rows.isEmpty() && verbSpec.required().contains(AdminArgument.BRANCH)) {
             String name = arguments.getOrDefault(AdminArgument.BRANCH.key(), "");
             String what = KafkaTransactionName.idIn(name).isPresent() ? "no open transaction " : "unknown XA branch ";
             throw new CommandFailure(ExitCode.NOT_FOUND, what + name + "; see \"corduroy transaction list\"");
         }
-        if (VerbSpec.of(verb).destinationArgument().isEmpty() && verb != AdminVerb.MESSAGE_TRACE) {
+        if (verbSpec.destinationArgument().isEmpty() && verb != AdminVerb.MESSAGE_TRACE) {
             // each partition has sorted and limited only its own rows
-            String first = VerbSpec.of(verb).columns().get(0);
+            String first = verbSpec.columns().get(0);
             rows.sort(Comparator.comparing(row -> row.getOrDefault(first, "")));
             String limit = arguments.get(AdminArgument.LIMIT.key());
             rows = limit == null
@@ -114,16 +116,16 @@ public final class VerbCommand implements Callable<Integer> {
                     : rows.stream().limit(Long.parseLong(limit.strip())).toList();
         }
         print(rows);
-        if (new AdminRequest(verb, arguments).needsNoQuorum() && StaleWarning.print(connection, spec)) {
+        if (request.needsNoQuorum() && StaleWarning.print(connection, spec)) {
             return ExitCode.UNREACHABLE;
         }
         if (verb == AdminVerb.CLUSTER_STATUS) {
             ClusterCheck.run(spec, rows, connection);
         }
-        reportDelayed(connection, new AdminRequest(verb, arguments));
+        reportDelayed(connection, request);
         return verb.isReadOnly() || "true".equals(arguments.get(AdminArgument.DRY_RUN.key()))
                 ? ExitCode.OK
-                : statusOf(new AdminRequest(verb, arguments), rows);
+                : statusOf(request, rows);
     }
 
     /** A script must not go on as if a change were complete, for example by deleting the source of a move. */
@@ -157,14 +159,7 @@ public final class VerbCommand implements Callable<Integer> {
     private void reportWarnings(AdminConnection connection, AdminRequest request) {
         PrintWriter err = spec.commandLine().getErr();
         try {
-            String warnings = connection
-                    .administer(
-                            VerbSpec.of(verb).isOfOneQueue() ? AdminVerb.QUEUE_STAT : AdminVerb.TOPIC_STAT,
-                            Map.of(
-                                    AdminArgument.NAME.key(),
-                                    request.destination().name()))
-                    .get(0)
-                    .getOrDefault(AdminColumn.WARNINGS.key(), "");
+            String warnings = AdminColumn.WARNINGS.textIn(stat(connection, request));
             if (!warnings.isEmpty()) {
                 err.println("warning: " + Printable.line(warnings));
             }
@@ -177,19 +172,12 @@ public final class VerbCommand implements Callable<Integer> {
     /** A purge or move of a whole queue says so if it has left delayed messages. */
     private void reportDelayed(AdminConnection connection, AdminRequest request) {
         if ((verb != AdminVerb.MESSAGE_PURGE && verb != AdminVerb.MESSAGE_MOVE)
-                || request.arguments().size() > VerbSpec.of(verb).required().size()) {
+                || request.arguments().size() > verbSpec.required().size()) {
             return;
         }
         PrintWriter err = spec.commandLine().getErr();
         try {
-            String count = connection
-                    .administer(
-                            AdminVerb.QUEUE_STAT,
-                            Map.of(
-                                    AdminArgument.NAME.key(),
-                                    request.destination().name()))
-                    .get(0)
-                    .getOrDefault(AdminColumn.DELAYED.key(), "0");
+            String count = stat(connection, request).getOrDefault(AdminColumn.DELAYED.key(), "0");
             if (!count.equals("0")) {
                 err.println(count + " delayed messages remain; repeat the command with --delayed");
             }
@@ -198,8 +186,17 @@ public final class VerbCommand implements Callable<Integer> {
         }
     }
 
+    /** The statistics of the request's destination. */
+    private Map<String, String> stat(AdminConnection connection, AdminRequest request) throws JMSException {
+        AdminVerb stat = verbSpec.isOfOneQueue() ? AdminVerb.QUEUE_STAT : AdminVerb.TOPIC_STAT;
+        String name = request.destination().name();
+        return connection
+                .administer(stat, Map.of(AdminArgument.NAME.key(), name))
+                .get(0);
+    }
+
     private void print(List<Map<String, String>> rows) {
-        List<String> columns = new ArrayList<>(VerbSpec.of(verb).columns());
+        List<String> columns = new ArrayList<>(verbSpec.columns());
         List<Map<String, String>> shown = new ArrayList<>();
         rows.forEach(row -> shown.add(new LinkedHashMap<>(row)));
         for (AdminColumn optional : OPTIONAL_COLUMNS) {
@@ -222,9 +219,9 @@ public final class VerbCommand implements Callable<Integer> {
     /** Only the arguments that were given, so that the broker's defaults apply to the others. */
     private Map<String, String> arguments() {
         Map<String, String> arguments = new LinkedHashMap<>(fixed);
-        for (int i = 0; i < VerbSpec.of(verb).required().size(); i++) {
+        for (int i = 0; i < verbSpec.required().size(); i++) {
             arguments.put(
-                    VerbSpec.of(verb).required().get(i).key(),
+                    verbSpec.required().get(i).key(),
                     value(spec.positionalParameters().get(i)));
         }
         for (OptionSpec option : spec.options()) {
@@ -234,7 +231,7 @@ public final class VerbCommand implements Callable<Integer> {
                 arguments.put(key, value(option));
             }
         }
-        if (VerbSpec.of(verb).takesSettings()) {
+        if (verbSpec.takesSettings()) {
             for (DestinationSetting setting : DestinationSetting.values()) {
                 arguments.computeIfPresent(setting.key(), (key, text) -> ValueType.canonical(setting, text));
             }
@@ -244,9 +241,9 @@ public final class VerbCommand implements Callable<Integer> {
 
     private boolean isArgument(String key) {
         boolean isSetting =
-                VerbSpec.of(verb).takesSettings() && DestinationSetting.keys().contains(key);
+                verbSpec.takesSettings() && DestinationSetting.keys().contains(key);
         return isSetting
-                || VerbSpec.of(verb).optional().stream()
+                || verbSpec.optional().stream()
                         .anyMatch(argument -> argument.key().equals(key));
     }
 

@@ -4,14 +4,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Converts {@code broker.xml}. */
-final class ArtemisBroker {
-    private final SourceFiles sources;
-    private final TargetConfig target;
-
-    ArtemisBroker(SourceFiles sources, TargetConfig target) {
-        this.sources = sources;
-        this.target = target;
-    }
+record ArtemisBroker(SourceFiles sources, TargetConfig target) {
 
     void convert(ConfigItem root, ConfigItem core) {
         root.at("core");

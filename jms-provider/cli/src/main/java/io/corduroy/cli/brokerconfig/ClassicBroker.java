@@ -5,15 +5,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Converts {@code activemq.xml}, apart from its policies and security. */
-final class ClassicBroker {
-
-    private final SourceFiles sources;
-    private final TargetConfig target;
-
-    ClassicBroker(SourceFiles sources, TargetConfig target) {
-        this.sources = sources;
-        this.target = target;
-    }
+record ClassicBroker(SourceFiles sources, TargetConfig target) {
 
     void convert(ConfigItem root, ConfigItem broker) {
         root.tree().filter(item -> item.name.equals("beans")).forEach(beans -> {

@@ -12,21 +12,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Converts an entry of {@code login.config} and the files that it names. No login module is loaded. */
-final class JaasLogins {
+/**
+ * Converts an entry of {@code login.config} and the files that it names. No login module is loaded.
+ *
+ * @param roleWord what the broker's options call a role
+ */
+record JaasLogins(SourceFiles sources, TargetConfig target, String roleWord) {
     private static final String PACKAGE = "org\\.apache\\.activemq\\.(artemis\\.spi\\.core\\.security\\.)?jaas\\.";
     private static final String OPTION = "org.apache.activemq.jaas.";
-
-    private final SourceFiles sources;
-    private final TargetConfig target;
-    private final String roleWord;
-
-    /** The last argument is what the broker's options call a role. */
-    JaasLogins(SourceFiles sources, TargetConfig target, String roleWord) {
-        this.sources = sources;
-        this.target = target;
-        this.roleWord = roleWord;
-    }
 
     void convert(ConfigItem origin, String entryName) {
         target.access.requireLogin();

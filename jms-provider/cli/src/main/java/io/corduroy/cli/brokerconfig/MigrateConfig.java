@@ -86,7 +86,7 @@ public final class MigrateConfig extends Action {
         for (Map.Entry<String, String> output : result.files().entrySet()) {
             write(output.getKey(), output.getValue());
         }
-        print(result, spec.commandLine().getOut());
+        print(result, out());
         return ExitCode.OK;
     }
 

@@ -23,7 +23,6 @@ import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 
 /** {@code corduroy cluster advise}. */
 @Command(
@@ -44,14 +43,13 @@ final class ClusterAdvise extends Action.OnServer {
             names = "--for",
             paramLabel = "DURATION",
             defaultValue = "10s",
-            converter = DurationArgument.Converter.class,
             description = "How long to measure; at least 1s. Default: ${DEFAULT-VALUE}.")
     private DurationArgument duration = DurationArgument.ZERO;
 
     @Override
     public Integer call() {
         if (duration.ms() < 1_000) {
-            throw new ParameterException(spec.commandLine(), "--for must be at least 1s");
+            throw usageError("--for must be at least 1s");
         }
         return server.read(this::measure);
     }
@@ -115,7 +113,7 @@ final class ClusterAdvise extends Action.OnServer {
     private void print(List<Advice> advice) {
         output.print(List.of(), advice.stream().map(this::row).toList(), spec);
         if (!output.isJson()) {
-            PrintWriter out = spec.commandLine().getOut();
+            PrintWriter out = out();
             out.println();
             out.println(Printable.line(advice.get(0).detail()));
             advice.get(0).remedy().lines().forEach(out::println);

@@ -10,15 +10,12 @@ import java.util.Optional;
 import org.apache.commons.io.file.PathUtils;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 
 /** {@code corduroy cluster}. */
 @Command(
         name = "cluster",
         description = "Inspect, resize and recover a cluster.",
-        subcommands = {ClusterCommand.Demo.class, ClusterAdvise.class, ClusterFound.class, ClusterRecover.class},
-        mixinStandardHelpOptions = true,
-        synopsisSubcommandLabel = "COMMAND")
+        subcommands = {ClusterCommand.Demo.class, ClusterAdvise.class, ClusterFound.class, ClusterRecover.class})
 public final class ClusterCommand extends CommandGroup {
 
     /** {@code corduroy cluster demo}. */
@@ -56,9 +53,9 @@ public final class ClusterCommand extends CommandGroup {
         @Override
         public Integer call() throws Exception {
             if (seconds < 1 || kills < 0) {
-                throw new ParameterException(spec.commandLine(), "--seconds must be at least 1, --kills at least 0");
+                throw usageError("--seconds must be at least 1, --kills at least 0");
             }
-            PrintWriter out = spec.commandLine().getOut();
+            PrintWriter out = out();
             Path place = directory.isPresent()
                     ? Files.createDirectories(directory.get())
                     : Files.createTempDirectory("corduroy-cluster-");

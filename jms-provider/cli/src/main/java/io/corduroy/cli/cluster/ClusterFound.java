@@ -37,7 +37,7 @@ final class ClusterFound extends Action {
     public Integer call() {
         directory.with(node -> {
             boolean leavesFormer = node.foundCluster(replace);
-            PrintWriter out = spec.commandLine().getOut();
+            PrintWriter out = out();
             out.println(
                     "Node " + node.node() + " is now a single-node cluster with all its data. Start it with"
                             + " cluster.nodes, then the others with empty directories; \"corduroy cluster join\" assigns replicas to them.");

@@ -83,7 +83,7 @@ final class ClusterRecover extends Action {
                             .map(found -> row(found, best.contains(found)))
                             .toList(),
                     spec);
-            PrintWriter err = spec.commandLine().getErr();
+            PrintWriter err = err();
             best.forEach(found -> explain(found, err));
             if (yes) {
                 recover(node, rest);

@@ -34,11 +34,7 @@ record LogLoad(
      *
      * @param whole whether it uses no other
      */
-    record Destination(String kind, String name, double sendRate, boolean whole, Backlog backlog) {
-        Destination(String kind, String name, double sendRate, boolean whole) {
-            this(kind, name, sendRate, whole, Backlog.NONE);
-        }
-    }
+    record Destination(String kind, String name, double sendRate, boolean whole, Backlog backlog) {}
 
     /** What waits in a queue's part on this log partition, and by how much that grows per second. */
     record Backlog(double messages, double growth, long consumers) {

@@ -6,7 +6,6 @@ import jakarta.jms.Destination;
 import jakarta.jms.JMSException;
 import jakarta.jms.Queue;
 import jakarta.jms.Session;
-import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /**
@@ -30,17 +29,15 @@ public record DestinationArgument(DestinationName name) {
         return session.createQueue(name.name());
     }
 
-    public static final class Converter implements ITypeConverter<DestinationArgument> {
-        @Override
-        public DestinationArgument convert(String text) {
-            Kind kind = text.startsWith("topic:") ? Kind.TOPIC : Kind.QUEUE;
-            String name = text.startsWith("topic:") || text.startsWith("queue:") ? text.substring(6) : text;
-            if (name.isEmpty() || name.length() > DestinationName.MAX_NAME_LENGTH) {
-                throw new TypeConversionException("\"" + text + "\" is not a valid destination; a name has 1 to "
-                        + DestinationName.MAX_NAME_LENGTH + " characters");
-            }
-            return new DestinationArgument(new DestinationName(kind, name));
+    /** The converter that {@code Main} registers for options and parameters of this type. */
+    public static DestinationArgument parse(String text) {
+        Kind kind = text.startsWith("topic:") ? Kind.TOPIC : Kind.QUEUE;
+        String name = text.startsWith("topic:") || text.startsWith("queue:") ? text.substring(6) : text;
+        if (name.isEmpty() || name.length() > DestinationName.MAX_NAME_LENGTH) {
+            throw new TypeConversionException("\"" + text + "\" is not a valid destination; a name has 1 to "
+                    + DestinationName.MAX_NAME_LENGTH + " characters");
         }
+        return new DestinationArgument(new DestinationName(kind, name));
     }
 
     @Override

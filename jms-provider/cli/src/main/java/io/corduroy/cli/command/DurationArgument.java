@@ -1,7 +1,6 @@
 package io.corduroy.cli.command;
 
 import io.corduroy.server.config.ValueType;
-import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /**
@@ -13,13 +12,11 @@ public record DurationArgument(long ms) {
 
     public static final DurationArgument ZERO = new DurationArgument(0);
 
-    public static final class Converter implements ITypeConverter<DurationArgument> {
-        @Override
-        public DurationArgument convert(String text) {
-            return ValueType.parseDuration(text)
-                    .map(DurationArgument::new)
-                    .orElseThrow(() -> new TypeConversionException("\"" + text
-                            + "\" is not a duration; write a number and a unit of ms, s, m, h or d, such as 10s"));
-        }
+    /** The converter that {@code Main} registers for options and parameters of this type. */
+    public static DurationArgument parse(String text) {
+        return ValueType.parseDuration(text)
+                .map(DurationArgument::new)
+                .orElseThrow(() -> new TypeConversionException("\"" + text
+                        + "\" is not a duration; write a number and a unit of ms, s, m, h or d, such as 10s"));
     }
 }

@@ -7,7 +7,5 @@ import picocli.CommandLine.Command;
 @Command(
         name = "definitions",
         description = "Export and import destinations, subscriptions and access rules as one file.",
-        subcommands = {DefinitionsExport.class, DefinitionsImport.class},
-        mixinStandardHelpOptions = true,
-        synopsisSubcommandLabel = "COMMAND")
+        subcommands = {DefinitionsExport.class, DefinitionsImport.class})
 public final class DefinitionsCommand extends CommandGroup {}

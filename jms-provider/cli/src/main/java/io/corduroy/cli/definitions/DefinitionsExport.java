@@ -50,7 +50,7 @@ final class DefinitionsExport extends Action {
 
     private void write(String text) {
         if (file.equals("-")) {
-            PrintWriter out = spec.commandLine().getOut();
+            PrintWriter out = out();
             out.print(text);
             out.flush();
             return;

@@ -116,7 +116,7 @@ final class DefinitionsImport extends Action {
             if (!rows.isEmpty() || output.isJson()) {
                 output.print(COLUMNS, rows, spec);
             }
-            spec.commandLine().getErr().println(summary());
+            err().println(summary());
             return failureStatus == ExitCode.OK && count("skipped") > 0 ? ExitCode.CONFLICT : failureStatus;
         }
 

@@ -35,8 +35,6 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "log",
         description = "Inspect a data directory offline, read-only.",
-        mixinStandardHelpOptions = true,
-        synopsisSubcommandLabel = "COMMAND",
         footerHeading = "%nExamples:%n",
         footer = {
             "  corduroy log verify /var/lib/corduroy",
@@ -67,7 +65,7 @@ public final class LogCommand extends CommandGroup {
                     long limit,
             @Mixin OutputOption output)
             throws IOException {
-        PrintWriter out = spec.commandLine().getOut();
+        PrintWriter out = out();
         RecordPrinter printer = new RecordPrinter();
         boolean damaged = false;
         for (Map.Entry<String, Path> log : logs(directory).entrySet()) {
@@ -117,11 +115,11 @@ public final class LogCommand extends CommandGroup {
             }
         }
         if (rows.isEmpty() && !output.isJson()) {
-            spec.commandLine().getOut().println("sound");
+            out().println("sound");
         } else {
             output.print(List.of("log", "severity", "file", "position", "found", "expected"), rows, spec);
         }
-        spec.commandLine().getOut().flush();
+        out().flush();
         return damaged ? ExitCode.DAMAGED : ExitCode.OK;
     }
 
@@ -226,12 +224,12 @@ public final class LogCommand extends CommandGroup {
     }
 
     private void warn(String text) {
-        spec.commandLine().getErr().println(text);
-        spec.commandLine().getErr().flush();
+        err().println(text);
+        err().flush();
     }
 
     private LogInspector.Progress progress() {
-        ProgressReporter progress = new ProgressReporter(spec.commandLine().getErr(), "read", "bytes");
+        ProgressReporter progress = new ProgressReporter(err(), "read", "bytes");
         return (doneBytes, totalBytes) -> progress.add(doneBytes - progress.done());
     }
 

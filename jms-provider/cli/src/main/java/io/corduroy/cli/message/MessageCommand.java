@@ -13,7 +13,5 @@ import picocli.CommandLine.Command;
             MessageConsume.class,
             MessageExport.class,
             MessageImport.class
-        },
-        mixinStandardHelpOptions = true,
-        synopsisSubcommandLabel = "COMMAND")
+        })
 public final class MessageCommand extends CommandGroup {}

@@ -26,7 +26,6 @@ import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /** {@code corduroy message consume}. */
@@ -48,10 +47,7 @@ final class MessageConsume extends Action.OnServer {
     @Mixin
     private final OutputOption output = new OutputOption();
 
-    @Parameters(
-            paramLabel = "DESTINATION",
-            converter = DestinationArgument.Converter.class,
-            description = DestinationArgument.HELP)
+    @Parameters(paramLabel = "DESTINATION", description = DestinationArgument.HELP)
     @SuppressWarnings("NullAway.Init") // required
     private DestinationArgument destination;
 
@@ -67,7 +63,6 @@ final class MessageConsume extends Action.OnServer {
     @Option(
             names = "--wait",
             paramLabel = "TIME",
-            converter = DurationArgument.Converter.class,
             description = "How long to wait for the next message. Default: ${DEFAULT-VALUE}.",
             defaultValue = "1s")
     private DurationArgument wait = DurationArgument.ZERO;
@@ -97,7 +92,7 @@ final class MessageConsume extends Action.OnServer {
     @Override
     public Integer call() {
         if (subscription.isPresent() && destination.isQueue()) {
-            throw new ParameterException(spec.commandLine(), "--subscription requires a topic: write topic:NAME");
+            throw usageError("--subscription requires a topic: write topic:NAME");
         }
         return server.run(this::consume);
     }
@@ -107,8 +102,8 @@ final class MessageConsume extends Action.OnServer {
             connection.setClientID(clientId.get());
         }
         connection.start();
-        PrintWriter out = spec.commandLine().getOut();
-        ProgressReporter progress = new ProgressReporter(spec.commandLine().getErr(), "consumed", "messages");
+        PrintWriter out = out();
+        ProgressReporter progress = new ProgressReporter(err(), "consumed", "messages");
         try (Session session = connection.createSession(Session.CLIENT_ACKNOWLEDGE);
                 MessageConsumer consumer = consumer(session)) {
             while (progress.done() < (outputFile.isPresent() ? Math.min(1, count) : count)) {

@@ -37,11 +37,7 @@ import picocli.CommandLine.Parameters;
         footer = "  corduroy message export orders orders.jsonl")
 final class MessageExport extends Action.OnServer {
 
-    @Parameters(
-            index = "0",
-            paramLabel = "QUEUE",
-            converter = DestinationArgument.Converter.class,
-            description = "Name of the queue.")
+    @Parameters(index = "0", paramLabel = "QUEUE", description = "Name of the queue.")
     @SuppressWarnings("NullAway.Init") // required
     private DestinationArgument queue;
 
@@ -85,7 +81,7 @@ final class MessageExport extends Action.OnServer {
     private void export(AdminConnection connection) throws JMSException, IOException {
         if (FileArgument.isStandard(file)) {
             long count = write(connection, FileArgument.standardOutput());
-            spec.commandLine().getErr().println("exported " + count + " messages");
+            err().println("exported " + count + " messages");
             return;
         }
         Path directory = Objects.requireNonNull(file.toAbsolutePath().getParent());
@@ -105,7 +101,7 @@ final class MessageExport extends Action.OnServer {
                     entries.force(true);
                 }
             }
-            spec.commandLine().getOut().println("exported " + count + " messages");
+            out().println("exported " + count + " messages");
         } finally {
             Files.deleteIfExists(partial);
         }
@@ -116,7 +112,7 @@ final class MessageExport extends Action.OnServer {
         Depth before = depth(connection);
         boolean withDelayed = delayedOnly || (!availableOnly && before.delayed() > 0);
         requireComplete(before.inFlight());
-        ProgressReporter progress = new ProgressReporter(spec.commandLine().getErr(), "exported", "messages");
+        ProgressReporter progress = new ProgressReporter(err(), "exported", "messages");
         ExportWriter writer = new ExportWriter(out);
         connection.start();
         try (Session session = connection.createSession()) {
@@ -148,7 +144,7 @@ final class MessageExport extends Action.OnServer {
         }
         writer.finish();
         if (leftOut > 0 && availableOnly) {
-            spec.commandLine().getErr().println("left out " + leftOut + " delayed or in-flight messages");
+            err().println("left out " + leftOut + " delayed or in-flight messages");
         }
         return progress.done();
     }

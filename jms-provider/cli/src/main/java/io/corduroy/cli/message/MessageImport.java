@@ -32,11 +32,7 @@ final class MessageImport extends Action.OnServer {
     @Mixin
     private final TransferOptions transfer = new TransferOptions();
 
-    @Parameters(
-            index = "0",
-            paramLabel = "DESTINATION",
-            converter = DestinationArgument.Converter.class,
-            description = DestinationArgument.HELP)
+    @Parameters(index = "0", paramLabel = "DESTINATION", description = DestinationArgument.HELP)
     @SuppressWarnings("NullAway.Init") // required
     private DestinationArgument destination;
 
@@ -62,7 +58,7 @@ final class MessageImport extends Action.OnServer {
         CRC32C checksum = new CRC32C();
         long count = validate(input, checksum);
         if (dryRun) {
-            spec.commandLine().getOut().println("would import " + count + " messages");
+            out().println("would import " + count + " messages");
             return ExitCode.OK;
         }
         return server.run(connection -> send(
@@ -72,7 +68,7 @@ final class MessageImport extends Action.OnServer {
     }
 
     private long validate(Path input, CRC32C checksum) {
-        ProgressReporter progress = new ProgressReporter(spec.commandLine().getErr(), "validated", "messages");
+        ProgressReporter progress = new ProgressReporter(err(), "validated", "messages");
         try (InputStream in = new CheckedInputStream(Files.newInputStream(input), checksum)) {
             ExportReader reader = new ExportReader(in);
             for (var next = reader.next(); next.isPresent(); next = reader.next()) {
@@ -89,9 +85,9 @@ final class MessageImport extends Action.OnServer {
     private int send(Path input, ResumableSender sender) {
         long skip = sender.progress().isEmpty() ? 0 : Long.parseLong(sender.progress());
         if (skip > 0) {
-            spec.commandLine().getErr().println("resuming after message " + skip);
+            err().println("resuming after message " + skip);
         }
-        ProgressReporter progress = new ProgressReporter(spec.commandLine().getErr(), "imported", "messages");
+        ProgressReporter progress = new ProgressReporter(err(), "imported", "messages");
         try (InputStream in = Files.newInputStream(input)) {
             ExportReader reader = new ExportReader(in);
             long read = 0;
@@ -108,7 +104,7 @@ final class MessageImport extends Action.OnServer {
             }
             sender.commit(Long.toString(read));
             // Report first: once the progress is deleted, another run starts from the beginning.
-            spec.commandLine().getOut().println("imported " + progress.done() + " messages");
+            out().println("imported " + progress.done() + " messages");
             sender.finish();
             return ExitCode.OK;
         } catch (IOException | JMSException e) {

@@ -22,7 +22,6 @@ import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /** {@code corduroy message peek}. */
@@ -43,10 +42,7 @@ public final class MessagePeek extends Action.OnServer {
     @Mixin
     private final OutputOption output = new OutputOption();
 
-    @Parameters(
-            paramLabel = "DESTINATION",
-            converter = DestinationArgument.Converter.class,
-            description = DestinationArgument.HELP)
+    @Parameters(paramLabel = "DESTINATION", description = DestinationArgument.HELP)
     @SuppressWarnings("NullAway.Init") // required
     private DestinationArgument destination;
 
@@ -73,10 +69,10 @@ public final class MessagePeek extends Action.OnServer {
     @Override
     public Integer call() {
         if (delayed && (retained || !destination.isQueue())) {
-            throw new ParameterException(spec.commandLine(), "--delayed needs a queue, and excludes --retained");
+            throw usageError("--delayed needs a queue, and excludes --retained");
         }
         if (!destination.isQueue() && !retained) {
-            throw new ParameterException(spec.commandLine(), "a topic can be browsed only with --retained");
+            throw usageError("a topic can be browsed only with --retained");
         }
         return server.read(this::peek);
     }

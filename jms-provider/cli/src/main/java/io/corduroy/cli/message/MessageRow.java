@@ -6,10 +6,10 @@ import jakarta.jms.Message;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Enumeration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -42,14 +42,14 @@ final class MessageRow {
     /** All columns except the body. */
     static Map<String, Object> headers(Message message) throws JMSException {
         Map<String, Object> row = new LinkedHashMap<>();
-        row.put("id", text(message.getJMSMessageID()));
+        row.put("id", Objects.toString(message.getJMSMessageID(), ""));
         row.put("timestamp", time(message.getJMSTimestamp()));
         row.put("priority", message.getJMSPriority());
         row.put("persistent", message.getJMSDeliveryMode() == DeliveryMode.PERSISTENT);
         row.put("deliveries", deliveries(message));
         row.put("expires", time(message.getJMSExpiration()));
-        row.put("correlation", text(message.getJMSCorrelationID()));
-        row.put("type", text(message.getJMSType()));
+        row.put("correlation", Objects.toString(message.getJMSCorrelationID(), ""));
+        row.put("type", Objects.toString(message.getJMSType(), ""));
         row.put("properties", properties(message));
         return row;
     }
@@ -63,7 +63,7 @@ final class MessageRow {
 
     private static Map<String, @Nullable Object> propertyValues(Message message) throws JMSException {
         Map<String, @Nullable Object> values = new TreeMap<>();
-        for (Object name : list(message.getPropertyNames())) {
+        for (Object name : Collections.list(message.getPropertyNames())) {
             values.put(name.toString(), message.getObjectProperty(name.toString()));
         }
         values.remove("JMSXDeliveryCount");
@@ -81,10 +81,6 @@ final class MessageRow {
         return message.propertyExists("JMSXDeliveryCount") ? message.getIntProperty("JMSXDeliveryCount") : "";
     }
 
-    private static List<?> list(Enumeration<?> names) {
-        return Collections.list(names);
-    }
-
     private static String excerpt(String body) {
         String line = body.replaceAll("\\p{Cntrl}+", " ");
         return line.length() <= EXCERPT ? line : line.substring(0, EXCERPT - 1) + "…";
@@ -92,9 +88,5 @@ final class MessageRow {
 
     private static String time(long ms) {
         return ms == 0 ? "" : Instant.ofEpochMilli(ms).toString();
-    }
-
-    private static String text(@Nullable String value) {
-        return value == null ? "" : value;
     }
 }

@@ -28,7 +28,6 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /** {@code corduroy message send}. */
@@ -46,10 +45,7 @@ final class MessageSend extends Action.OnServer {
     private static final int BATCH = 500;
     private static final long READ_WHOLE_BYTES = 1 << 20;
 
-    @Parameters(
-            paramLabel = "DESTINATION",
-            converter = DestinationArgument.Converter.class,
-            description = DestinationArgument.HELP)
+    @Parameters(paramLabel = "DESTINATION", description = DestinationArgument.HELP)
     @SuppressWarnings("NullAway.Init") // required
     private DestinationArgument destination;
 
@@ -108,18 +104,10 @@ final class MessageSend extends Action.OnServer {
             defaultValue = "4")
     private int priority;
 
-    @Option(
-            names = "--ttl",
-            paramLabel = "TIME",
-            converter = DurationArgument.Converter.class,
-            description = "Time to live, such as 10m. Default: unlimited.")
+    @Option(names = "--ttl", paramLabel = "TIME", description = "Time to live, such as 10m. Default: unlimited.")
     private DurationArgument timeToLive = DurationArgument.ZERO;
 
-    @Option(
-            names = "--delay",
-            paramLabel = "TIME",
-            converter = DurationArgument.Converter.class,
-            description = "Delivery delay, such as 30s.")
+    @Option(names = "--delay", paramLabel = "TIME", description = "Delivery delay, such as 30s.")
     private DurationArgument delay = DurationArgument.ZERO;
 
     @Option(names = "--non-persistent", description = "Send as NON_PERSISTENT: lost on restart or failover.")
@@ -128,7 +116,7 @@ final class MessageSend extends Action.OnServer {
     @Override
     public Integer call() {
         if (priority < 0 || priority > 9) {
-            throw new ParameterException(spec.commandLine(), "--priority is " + priority + "; allowed: 0 to 9");
+            throw usageError("--priority is " + priority + "; allowed: 0 to 9");
         }
         if (body.file.isEmpty()) {
             return server.run(connection -> send(connection, null));
@@ -148,7 +136,7 @@ final class MessageSend extends Action.OnServer {
             producer.setTimeToLive(timeToLive.ms());
             producer.setDeliveryDelay(delay.ms());
             producer.setDeliveryMode(nonPersistent ? DeliveryMode.NON_PERSISTENT : DeliveryMode.PERSISTENT);
-            ProgressReporter progress = new ProgressReporter(spec.commandLine().getErr(), "sent", "messages");
+            ProgressReporter progress = new ProgressReporter(err(), "sent", "messages");
             if (body.lines) {
                 sendLines(session, producer, progress);
             } else if (file != null) {

@@ -56,7 +56,6 @@ public final class StreamRead extends Action.OnServer {
     @Option(
             names = "--wait",
             paramLabel = "TIME",
-            converter = DurationArgument.Converter.class,
             description = "How long to wait for the next message. Default: ${DEFAULT-VALUE}.",
             defaultValue = "1s")
     private DurationArgument wait = DurationArgument.ZERO;
@@ -75,7 +74,7 @@ public final class StreamRead extends Action.OnServer {
             throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()), e);
         }
         if (count < 1) {
-            throw new ParameterException(spec.commandLine(), "--count must be at least 1");
+            throw usageError("--count must be at least 1");
         }
         return server.read(connection -> {
             // A consumer would create a topic of a mistyped name.
@@ -97,8 +96,8 @@ public final class StreamRead extends Action.OnServer {
                 if (message == null) {
                     break;
                 }
-                MessageConsume.write(message, spec.commandLine().getOut(), output.isJson(), bodyOnly);
-                if (spec.commandLine().getOut().checkError()) {
+                MessageConsume.write(message, out(), output.isJson(), bodyOnly);
+                if (out().checkError()) {
                     throw new CommandFailure(
                             ExitCode.FAILED, "cannot write to standard output (closed pipe or full device)");
                 }

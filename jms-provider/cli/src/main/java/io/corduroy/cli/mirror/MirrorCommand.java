@@ -20,7 +20,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 
 /** {@code corduroy mirror}. */
 @Command(
@@ -34,9 +33,7 @@ import picocli.CommandLine.ParameterException;
             MirrorExport.class,
             MirrorCommand.Fence.class,
             MirrorCommand.Unfence.class
-        },
-        mixinStandardHelpOptions = true,
-        synopsisSubcommandLabel = "COMMAND")
+        })
 public final class MirrorCommand extends CommandGroup {
 
     static int report(CommandSpec spec, String text) {
@@ -65,14 +62,13 @@ public final class MirrorCommand extends CommandGroup {
         @Option(
                 names = "--timeout",
                 paramLabel = "DURATION",
-                converter = DurationArgument.Converter.class,
                 description = "After this time the mirror gives up and lifts the fence. Default: 30s.")
         private DurationArgument timeout = new DurationArgument(30_000);
 
         @Override
         public Integer call() throws IOException, InterruptedException {
             if (timeout.ms() < 1 || timeout.ms() > MAX_TIMEOUT_MS) {
-                throw new ParameterException(spec.commandLine(), "--timeout must be from 1ms to 1d");
+                throw usageError("--timeout must be from 1ms to 1d");
             }
             directory.requireCut();
             if (!directory.isRunning()) {
@@ -111,7 +107,7 @@ public final class MirrorCommand extends CommandGroup {
         @Override
         public Integer call() throws IOException, InterruptedException {
             if (url.isPresent() == directory.isGiven()) {
-                throw new ParameterException(spec.commandLine(), "give either --url or --data");
+                throw usageError("give either --url or --data");
             }
             if (url.isEmpty()) {
                 directory.with(OfflineNode::fence);

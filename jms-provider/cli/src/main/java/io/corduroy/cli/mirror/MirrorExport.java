@@ -119,10 +119,8 @@ final class MirrorExport extends Action {
         }
         output.print(COLUMNS, rows, spec);
         for (BranchId branch : stranded.inDoubt()) {
-            spec.commandLine()
-                    .getErr()
-                    .println("warning: left out the messages of the undecided XA branch " + branch
-                            + "; see \"Fail back\" in docs/mirroring.md");
+            err().println("warning: left out the messages of the undecided XA branch " + branch
+                    + "; see \"Fail back\" in docs/mirroring.md");
         }
     }
 

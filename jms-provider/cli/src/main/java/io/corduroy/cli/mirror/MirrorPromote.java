@@ -75,11 +75,8 @@ final class MirrorPromote extends Action {
     private void requireLostSource() throws IOException {
         Path file = directory.path().resolve(StoredSource.CURRENT);
         if (Files.notExists(file)) {
-            spec.commandLine()
-                    .getErr()
-                    .println(
-                            "warning: an earlier release wrote this directory without the source's URL, so the source is"
-                                    + " neither probed nor fenced; run \"corduroy mirror fence\" there");
+            err().println("warning: an earlier release wrote this directory without the source's URL, so the source is"
+                    + " neither probed nor fenced; run \"corduroy mirror fence\" there");
         } else if (!force && SourceProbe.responds(addressesIn(file))) {
             throw new CommandFailure(
                     ExitCode.CONFLICT,

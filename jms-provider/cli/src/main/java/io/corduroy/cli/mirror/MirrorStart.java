@@ -56,7 +56,7 @@ final class MirrorStart extends Action {
     @Override
     public Integer call() throws InterruptedException {
         UrlSource source = new UrlSource(from, credentials);
-        PrintWriter out = spec.commandLine().getOut();
+        PrintWriter out = out();
         CompletableFuture<Optional<MirrorNode.Takeover>> ended = new CompletableFuture<>();
         Thread closing = null;
         try (MirrorNode mirror = MirrorNode.open(options.sources().read())) {

@@ -38,7 +38,6 @@ final class MirrorStatus extends Action {
     @Option(
             names = "--max-age",
             paramLabel = "DURATION",
-            converter = DurationArgument.Converter.class,
             description = "Exit with status 1 if the last recovery point is older, or there is none.")
     private Optional<DurationArgument> maxAge = Optional.empty();
 

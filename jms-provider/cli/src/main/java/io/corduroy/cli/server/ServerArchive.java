@@ -4,7 +4,6 @@ import io.corduroy.cli.command.CommandFailure;
 import io.corduroy.cli.command.ExitCode;
 import io.corduroy.cli.command.Subcommand;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -45,9 +44,7 @@ final class ServerArchive extends Subcommand implements Callable<Integer> {
         } finally {
             PathUtils.deleteDirectory(work);
         }
-        PrintWriter out = spec.commandLine().getOut();
-        out.println(archive);
-        out.flush();
+        say(archive.toString());
         return ExitCode.OK;
     }
 

@@ -22,9 +22,7 @@ import picocli.CommandLine.Option;
             ServerArchive.class,
             ServerMarkRestored.class,
             ServerSplit.class
-        },
-        mixinStandardHelpOptions = true,
-        synopsisSubcommandLabel = "COMMAND")
+        })
 public final class ServerCommand extends CommandGroup {
 
     /** The configuration options of {@code server start} and {@code server config}. */
@@ -81,8 +79,8 @@ public final class ServerCommand extends CommandGroup {
         @Override
         public void run() {
             NodeConfig config = options.sources().read();
-            spec.commandLine().getOut().print(showSecrets ? config.toYaml() : config.toMaskedYaml());
-            spec.commandLine().getOut().flush();
+            out().print(showSecrets ? config.toYaml() : config.toMaskedYaml());
+            out().flush();
             ExposureCheck.check(config);
         }
     }

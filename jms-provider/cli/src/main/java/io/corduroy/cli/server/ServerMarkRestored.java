@@ -3,7 +3,6 @@ package io.corduroy.cli.server;
 import io.corduroy.cli.command.Action;
 import io.corduroy.cli.command.ExitCode;
 import io.corduroy.cli.command.OfflineDirectoryOptions;
-import java.io.PrintWriter;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -25,9 +24,7 @@ final class ServerMarkRestored extends Action {
     public Integer call() {
         directory.with(node -> {
             node.markRestored();
-            PrintWriter out = spec.commandLine().getOut();
-            out.println(node.location() + " is marked as restored. Start the server as usual.");
-            out.flush();
+            say(node.location() + " is marked as restored. Start the server as usual.");
         });
         return ExitCode.OK;
     }

@@ -173,8 +173,8 @@ final class ServerSplit extends Action {
     }
 
     private void write(DirectorySplit split, Path source) throws IOException {
-        ProgressReporter progress = new ProgressReporter(
-                spec.commandLine().getErr(), "copied", "of " + (split.log().copiedBytes() >> MIB_SHIFT) + " MiB");
+        ProgressReporter progress =
+                new ProgressReporter(err(), "copied", "of " + (split.log().copiedBytes() >> MIB_SHIFT) + " MiB");
         AtomicLong copiedBytes = new AtomicLong();
         try (Storage storage = FileStorage.open(target)) {
             DirectoryOwner owner = new DirectoryOwner(target, source);
@@ -191,7 +191,7 @@ final class ServerSplit extends Action {
 
     private void warnOf(List<String> limits) {
         if (!limits.isEmpty()) {
-            PrintWriter err = spec.commandLine().getErr();
+            PrintWriter err = err();
             err.println(
                     "warning: a server with this command's heap and settings will reject requests:" + lines(limits));
             err.flush();
@@ -204,10 +204,5 @@ final class ServerSplit extends Action {
                         .map(each -> "\n  " + Printable.line(each.toString()))
                         .collect(Collectors.joining())
                 + (items.size() > MAX_LISTED ? "\n  and " + (items.size() - MAX_LISTED) + " more" : "");
-    }
-
-    private void say(String line) {
-        spec.commandLine().getOut().println(line);
-        spec.commandLine().getOut().flush();
     }
 }

@@ -35,7 +35,7 @@ final class ServerStart extends Action {
 
     @Override
     public Integer call() {
-        return new ServerRun(sources(), inMemory).run(spec.commandLine().getOut());
+        return new ServerRun(sources(), inMemory).run(out());
     }
 
     ConfigSources sources() {

@@ -39,10 +39,7 @@ public final class Migrate extends Action.OnServer {
     @Mixin
     private final TransferOptions transfer = new TransferOptions();
 
-    @Parameters(
-            paramLabel = "QUEUE",
-            converter = DestinationArgument.Converter.class,
-            description = "Name of the source queue.")
+    @Parameters(paramLabel = "QUEUE", description = "Name of the source queue.")
     @SuppressWarnings("NullAway.Init") // required
     private DestinationArgument queue;
 
@@ -76,14 +73,12 @@ public final class Migrate extends Action.OnServer {
     @Option(
             names = "--to",
             paramLabel = "DESTINATION",
-            converter = DestinationArgument.Converter.class,
             description = "Destination in Corduroy. Default: the queue of the same name.")
     private Optional<DestinationArgument> to = Optional.empty();
 
     @Option(
             names = "--wait",
             paramLabel = "DURATION",
-            converter = DurationArgument.Converter.class,
             defaultValue = "3s",
             description = "Stop when no message arrives for this long. Default: ${DEFAULT-VALUE}.")
     @SuppressWarnings("NullAway.Init") // required
@@ -139,12 +134,10 @@ public final class Migrate extends Action.OnServer {
         if (!follow) {
             return connected(library, this::moveAll);
         }
-        FollowMode following = new FollowMode(spec.commandLine().getErr());
+        FollowMode following = new FollowMode(err());
         return following.run(() -> connected(library, migration -> {
             if (!migration.follow(ignoreDelayed, following)) {
-                spec.commandLine()
-                        .getErr()
-                        .println("the source still has messages; run the command again to move them");
+                err().println("the source still has messages; run the command again to move them");
             }
             printTotal(following.moved());
         }));
@@ -221,7 +214,7 @@ public final class Migrate extends Action.OnServer {
     }
 
     private void moveAll(Migration migration) throws JMSException, IOException {
-        ProgressReporter progress = new ProgressReporter(spec.commandLine().getErr(), "migrated", "messages");
+        ProgressReporter progress = new ProgressReporter(err(), "migrated", "messages");
         boolean empty = migration.run(Math.max(1, idle.ms()), ignoreDelayed, progress::add);
         printTotal(progress.done());
         if (!empty) {
@@ -232,12 +225,9 @@ public final class Migrate extends Action.OnServer {
     }
 
     private void printTotal(long moved) {
-        spec.commandLine().getOut().println("migrated " + moved + " messages");
-        spec.commandLine().getOut().flush();
+        say("migrated " + moved + " messages");
         if (broker == SourceBroker.CLASSIC) {
-            spec.commandLine()
-                    .getErr()
-                    .println(
+            err().println(
                             "messages in the source's scheduler are not included; run the command again when they are due");
         }
     }

@@ -19,7 +19,6 @@ import io.corduroy.server.text.Printable;
 import io.corduroy.server.text.TextLines;
 import java.io.Console;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -49,8 +48,6 @@ import picocli.CommandLine.Parameters;
             UserCommand.Import.class,
             UserCommand.ListNames.class
         },
-        mixinStandardHelpOptions = true,
-        synopsisSubcommandLabel = "COMMAND",
         footerHeading = "%nExamples:%n",
         footer = {
             "  corduroy user add admin --users /etc/corduroy.users",
@@ -144,7 +141,7 @@ public final class UserCommand extends CommandGroup {
         @Override
         public void run() {
             String generated = store.change(spec, verb, name, this::arguments);
-            say(spec, generated.isEmpty() ? done + " \"" + name + "\"" : generated);
+            say(generated.isEmpty() ? done + " \"" + name + "\"" : generated);
         }
     }
 
@@ -252,7 +249,7 @@ public final class UserCommand extends CommandGroup {
                                 AdminVerb.USER_ADD,
                                 Map.of(AdminArgument.USER.key(), name, AdminArgument.HASH.key(), account.toText()));
                     }
-                    say(spec, (skipped.contains(name) ? "skipped \"" : "added \"") + Printable.line(name) + "\"");
+                    say((skipped.contains(name) ? "skipped \"" : "added \"") + Printable.line(name) + "\"");
                 }
                 return ExitCode.OK;
             });
@@ -288,11 +285,5 @@ public final class UserCommand extends CommandGroup {
                 return ExitCode.OK;
             });
         }
-    }
-
-    private static void say(CommandSpec spec, String text) {
-        PrintWriter out = spec.commandLine().getOut();
-        out.println(text);
-        out.flush();
     }
 }

@@ -69,6 +69,6 @@ class LoadSampleTest {
         assertThat(busiest.get(2))
                 .containsExactly(
                         new Destination("queue", "wide", 30, false, new LogLoad.Backlog(350, 50, 3)),
-                        new Destination("queue", "plain", 10, true));
+                        new Destination("queue", "plain", 10, true, LogLoad.Backlog.NONE));
     }
 }

@@ -41,12 +41,16 @@ class ScalingAdvisorTest {
             Map.entry("waiting", new Load(SMALL, new Busy(0.1, 0, 0.1, 48), MANY)),
             Map.entry("queue", new Load(SMALL, LOOP, List.of(queue("hot", 800), queue("b", 100)))),
             Map.entry("bulk", new Load(LARGE, DISK, List.of(queue("hot", 900)))),
-            Map.entry("part", new Load(SMALL, LOOP, List.of(new Destination("queue", "hot", 900, false)))),
-            Map.entry("topic", new Load(SMALL, LOOP, List.of(new Destination("topic", "hot", 900, true)))),
+            Map.entry(
+                    "part",
+                    new Load(SMALL, LOOP, List.of(new Destination("queue", "hot", 900, false, LogLoad.Backlog.NONE)))),
+            Map.entry(
+                    "topic",
+                    new Load(SMALL, LOOP, List.of(new Destination("topic", "hot", 900, true, LogLoad.Backlog.NONE)))),
             Map.entry("odd", new Load(SMALL, LOOP, List.of(queue("it's $HOME", 900)))));
 
     private static Destination queue(String name, double rate) {
-        return new Destination("queue", name, rate, true);
+        return new Destination("queue", name, rate, true, LogLoad.Backlog.NONE);
     }
 
     private static Destination behind(double messages, double growth) {
