@@ -120,7 +120,8 @@ public final class RedeliveryHandler {
         for (LaneRange range : ranges) {
             for (long s = range.firstSequence(); s <= range.lastSequence(); s++) {
                 boolean counted = isCounted.test(range.lane(), s);
-                // Each planned stop flags all that a gateway's client has prefetched, so for a gateway only counted deliveries
+                // Each planned stop flags all that a gateway's client has prefetched, so for a gateway only counted
+                // deliveries
                 // are attempts.
                 int deliveries = policy.isOfGateway() && !counted
                         ? 1 + subscription.releasedCount(range.lane(), s)

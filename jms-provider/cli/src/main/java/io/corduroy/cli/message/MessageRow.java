@@ -6,6 +6,7 @@ import jakarta.jms.Message;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Enumeration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -63,7 +64,8 @@ final class MessageRow {
 
     private static Map<String, @Nullable Object> propertyValues(Message message) throws JMSException {
         Map<String, @Nullable Object> values = new TreeMap<>();
-        for (Object name : Collections.list(message.getPropertyNames())) {
+        Enumeration<?> names = message.getPropertyNames();
+        for (Object name : Collections.list(names)) {
             values.put(name.toString(), message.getObjectProperty(name.toString()));
         }
         values.remove("JMSXDeliveryCount");

@@ -18,8 +18,6 @@ import io.corduroy.server.partition.ClientLogin;
 import io.corduroy.server.partition.LoopTasks;
 import io.corduroy.server.partition.NodeClock;
 import io.corduroy.server.text.Printable;
-import io.corduroy.server.trace.FrameText;
-import io.corduroy.server.trace.FrameTrace;
 import io.corduroy.transport.CloseReason;
 import io.corduroy.transport.Link;
 import io.corduroy.transport.LinkHandler;
@@ -29,7 +27,6 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -51,10 +48,6 @@ import org.slf4j.LoggerFactory;
 final class ServerLink implements LinkHandler<Frame> {
 
     private static final Logger LOG = LoggerFactory.getLogger(ServerLink.class);
-
-    private static final FrameTrace<Frame> TRACE = new FrameTrace<>(
-            "corduroy",
-            new FrameText("io.corduroy.protocol.", Set.of("name", "clientId", "product", "verb"), value -> value)::of);
 
     private static final long CLOCK_INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
 
@@ -83,6 +76,7 @@ final class ServerLink implements LinkHandler<Frame> {
     private final long openedMs;
     private final LoginLease lease;
     private final LoginStanding standing;
+    private final LinkLog log;
     private final List<Runnable> whenGone = new ArrayList<>();
 
     // Set once: link and pauses by onOpen, before this object is published; login before it is registered.
@@ -114,6 +108,7 @@ final class ServerLink implements LinkHandler<Frame> {
         this.openedMs = clock.monotonicMs();
         this.lease = new LoginLease(this, context.authenticator());
         this.standing = new LoginStanding(this, context.authenticator().directory(), clockMs);
+        this.log = new LinkLog(this, counters);
     }
 
     /** Makes this the link of a gateway's engine, before the handshake. */
@@ -159,9 +154,7 @@ final class ServerLink implements LinkHandler<Frame> {
 
     @Override
     public void onFrame(Link<Frame> from, Frame frame) {
-        if (isTraced()) {
-            TRACE.onReceived(from, frame);
-        }
+        log.onReceived(frame);
         if (frame instanceof ClientFrame.Command command) {
             onCommand(command);
         } else if (frame instanceof ClientFrame.Hello hello) {
@@ -227,10 +220,10 @@ final class ServerLink implements LinkHandler<Frame> {
         whenGone.forEach(Runnable::run);
         whenGone.clear();
         if (wasClient && reason.equals(CloseReason.CHANNEL_CLOSED)) {
-            logConnection("client closed its channel to reconnect: client={} peer={}", describe(), peer());
+            log.onEnded("client closed its channel to reconnect: client={} peer={}", describe(), peer());
         } else if (wasClient) {
             counters.lost.increment();
-            logConnection("connection lost: client={} peer={} reason={}", describe(), peer(), reason);
+            log.onEnded("connection lost: client={} peer={} reason={}", describe(), peer(), reason);
         } else {
             LOG.debug("connection closed: client={} peer={} reason={}", describe(), peer(), reason);
         }
@@ -371,14 +364,6 @@ final class ServerLink implements LinkHandler<Frame> {
             if (timeMs != 0) {
                 send(new ServerFrame.Clock(timeMs));
             }
-        }
-    }
-
-    private void logConnection(String format, Object... arguments) {
-        if (isInternal()) {
-            LOG.debug(format, arguments);
-        } else {
-            LOG.info(format, arguments);
         }
     }
 
@@ -528,7 +513,7 @@ final class ServerLink implements LinkHandler<Frame> {
                     login().map(ClientLogin::verifiedUser).orElse(""),
                     reason);
         }
-        logRefusal(code, reason);
+        log.onRefused(code, reason);
         if (state == State.OPEN) {
             counters.refused.increment();
         }
@@ -536,23 +521,6 @@ final class ServerLink implements LinkHandler<Frame> {
         state = state == State.OPEN ? State.LEAVING : state;
         pauses().add(ReadingPauses.FAREWELL);
         closeAfter(new ServerFrame.Refused(code, reason), reason);
-    }
-
-    /** A shutdown or a missing leader is the node's state, which has log lines of its own. */
-    private void logRefusal(ErrorCode code, String reason) {
-        if (isInternal()
-                || code == ErrorCode.SHUTTING_DOWN
-                || code == ErrorCode.NOT_LEADER
-                || code == ErrorCode.LOGIN_PENDING) {
-            LOG.debug("connection ended: peer={} code={} reason={}", peer(), code, Printable.line(reason));
-        } else if (code == ErrorCode.TOKEN_OUTDATED
-                || (code == ErrorCode.CLIENT_ID_IN_USE && gateway().isPresent())) {
-            // Routine for an idle Kafka connection, and for a client that moves from another node and is tried again.
-            LOG.info("connection ended: client={} peer={} reason={}", describe(), peer(), reason);
-        } else {
-            String client = login == null ? "" : " (client " + describe() + ")";
-            counters.refusals.refused(peer(), code, Printable.line(reason) + client);
-        }
     }
 
     private void detach() {
@@ -566,33 +534,18 @@ final class ServerLink implements LinkHandler<Frame> {
 
     /** Every frame to the client goes through this method or the next two. Any thread. */
     void send(Frame frame) {
-        traceSending(frame);
+        log.onSending(frame);
         link().send(frame);
     }
 
     void sendSoon(Frame frame) {
-        traceSending(frame);
+        log.onSending(frame);
         link().sendSoon(frame);
     }
 
     private void closeAfter(Frame last, String reason) {
-        traceSending(last);
+        log.onSending(last);
         link().closeAfter(last, reason);
-    }
-
-    private void traceSending(Frame frame) {
-        if (isTraced()) {
-            TRACE.onSending(link(), frame);
-        }
-    }
-
-    /** Links that the node opens for itself or for a client of another protocol are left out. */
-    private boolean isTraced() {
-        return TRACE.isOn(link())
-                && !isInternal()
-                && gateway.isEmpty()
-                && trustedCluster.isEmpty()
-                && !(link instanceof AuthenticatingLink);
     }
 
     void onLoop(Runnable task) {
@@ -605,6 +558,11 @@ final class ServerLink implements LinkHandler<Frame> {
 
     boolean isInternal() {
         return kind == Kind.INTERNAL;
+    }
+
+    /** Whether the node has opened this link, for itself or for a client of another protocol. */
+    boolean isOpenedByNode() {
+        return isInternal() || gateway.isPresent() || trustedCluster.isPresent() || link instanceof AuthenticatingLink;
     }
 
     Link<Frame> link() {
