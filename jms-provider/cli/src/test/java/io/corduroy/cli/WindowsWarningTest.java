@@ -2,6 +2,7 @@ package io.corduroy.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.server.directory.NodeLogs;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
@@ -39,7 +40,7 @@ class WindowsWarningTest {
     }
 
     private static List<String> logOfStart(NodeConfig config) throws IOException {
-        Logger logger = (Logger) LoggerFactory.getLogger(Node.class);
+        Logger logger = (Logger) LoggerFactory.getLogger(NodeLogs.class);
         ListAppender<ILoggingEvent> events = new ListAppender<>();
         events.start();
         logger.addAppender(events);

@@ -61,7 +61,7 @@ final class FaultyDisk {
         if (call.equals("create") && usedBytes() >= capacityBytes) {
             throw new DiskFullException("No space left on device");
         }
-        if (call.equals("force")) {
+        if (call.equals("fsync")) {
             if (failing) {
                 throw new IOException("Input/output error");
             }

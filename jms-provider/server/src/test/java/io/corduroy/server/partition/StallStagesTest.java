@@ -111,7 +111,7 @@ class StallStagesTest {
         return type.cast(Proxy.newProxyInstance(
                 type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
                     if (slowFsyncs
-                            && method.getName().equals("force")
+                            && method.getName().equals("fsync")
                             && Thread.currentThread().getName().contains("-flush-")) {
                         delay();
                     }

@@ -55,7 +55,7 @@ final class CountedNodes implements AutoCloseable {
     private <T> T counting(Class<T> type, T inner, int node, String log) {
         return type.cast(Proxy.newProxyInstance(
                 type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
-                    if (method.getName().equals("force")) {
+                    if (method.getName().equals("fsync")) {
                         if (log.matches("partition-[1-9]")
                                 && !Thread.currentThread().getName().contains("background")) {
                             fsyncs.computeIfAbsent(log, name -> new ConcurrentHashMap<>())
