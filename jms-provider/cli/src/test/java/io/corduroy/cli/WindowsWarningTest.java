@@ -2,12 +2,12 @@ package io.corduroy.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.corduroy.server.directory.NodeLogs;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.corduroy.server.Node;
 import io.corduroy.server.config.NodeConfig;
+import io.corduroy.server.directory.NodeLogs;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

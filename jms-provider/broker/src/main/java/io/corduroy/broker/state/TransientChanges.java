@@ -118,7 +118,7 @@ public final class TransientChanges {
         }
     }
 
-    /** The same, with their {@link Subscription#releaser}. */
+    /** Returns such messages, counts their deliveries and records their {@link Subscription#releaser}. */
     public void release(Subscription subscription, LaneRange range, long dueMs, long releaser) {
         requireTransient(subscription, range);
         if (!subscription.isDeleted()) {

@@ -102,7 +102,7 @@ public final class KafkaConfigs {
         return values;
     }
 
-    /** The same, or a default if {@code max.message.bytes} is not set. */
+    /** The limit of a Kafka batch as its producer has sent it: {@code max.message.bytes}, or else a default. */
     public long maxBatchBytesOr(long defaultBytes) {
         return maxBatchBytes == Long.MAX_VALUE ? defaultBytes : maxBatchBytes;
     }

@@ -60,10 +60,15 @@ public final class NodeMetrics implements AutoCloseable {
     }
 
     /**
-     * The same with problems, which stay current while a stalled event loop holds up the snapshots.
+     * Starts sampling. The first sample waits for the first request or two seconds, because registering MBeans would be
+     * a tenth of the node's startup work.
      *
-     * @param problems must not block
+     * @param source takes a snapshot; called on the metrics thread
+     * @param problems must not block, so that they stay current while a stalled event loop holds up the snapshots
+     * @param jmxPlace distinguishes the nodes of one process in MBean names; empty disables JMX
+     * @param httpPort loopback port for the text format; 0 disables it
      * @param check guards the port
+     * @throws IOException if the port cannot be bound, or the Prometheus registry cannot be loaded
      */
     public static NodeMetrics start(
             Supplier<CompletableFuture<NodeSnapshot>> source,

@@ -92,14 +92,17 @@ class PrometheusTextTest {
             }
         }
         Supplier<CompletableFuture<?>> source = CompletableFuture::new;
+        Supplier<List<?>> problems = List::of;
         try (URLClassLoader loader =
                 new URLClassLoader(classPath.toArray(URL[]::new), ClassLoader.getPlatformClassLoader())) {
+            Class<?> check = loader.loadClass(ScrapeCheck.class.getName());
+            Object open = check.getField("OPEN").get(null);
             Method start = loader.loadClass(NodeMetrics.class.getName())
-                    .getMethod("start", Supplier.class, Optional.class, int.class);
+                    .getMethod("start", Supplier.class, Supplier.class, Optional.class, int.class, check);
 
-            ((AutoCloseable) start.invoke(null, source, Optional.empty(), 0)).close();
+            ((AutoCloseable) start.invoke(null, source, problems, Optional.empty(), 0, open)).close();
 
-            assertThatThrownBy(() -> start.invoke(null, source, Optional.empty(), 1))
+            assertThatThrownBy(() -> start.invoke(null, source, problems, Optional.empty(), 1, open))
                     .cause()
                     .isInstanceOf(IOException.class)
                     .hasMessageContainingAll("metrics.http-port", "micrometer-registry-prometheus");

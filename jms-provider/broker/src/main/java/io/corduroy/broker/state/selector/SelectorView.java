@@ -89,7 +89,7 @@ public final class SelectorView implements MessageView {
         return decoded(selector, encoded.properties(selector.identifiers()));
     }
 
-    /** The same with other thresholds. */
+    /** This view, or a quicker one if many identifiers are going to be read. */
     public MessageView reading(Set<String> identifiers, Tuning tuning) {
         if (identifiers.size() <= tuning.get(Threshold.FEW_IDENTIFIERS)) {
             return this;

@@ -15,7 +15,7 @@ public final class SendRuns {
     private int openLink;
     private int openBytes;
 
-    /** The same with other thresholds. */
+    /** @param out takes a frame and the number of its link */
     public SendRuns(ObjIntConsumer<ClientFrame> out, EngineTuning tuning) {
         this.out = out;
         this.tuning = tuning;
