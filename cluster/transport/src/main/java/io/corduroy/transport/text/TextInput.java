@@ -2,6 +2,7 @@ package io.corduroy.transport.text;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -27,10 +28,26 @@ public record TextInput(InputStream bytes, Optional<Charset> charset) {
     /** Reads the start of a stream, which the caller closes. */
     @SuppressWarnings("deprecation") // the builder needs Commons IO 2.12, and an application may bring an older one
     public static TextInput of(InputStream in) throws IOException {
-        BOMInputStream bytes =
-                new BOMInputStream(in, ByteOrderMark.UTF_8, ByteOrderMark.UTF_16LE, ByteOrderMark.UTF_16BE);
-        return new TextInput(
-                bytes, Optional.ofNullable(bytes.getBOMCharsetName()).map(Charset::forName));
+        InputStream bytes = new BufferedInputStream(in);
+        bytes.mark(ByteOrderMark.UTF_8.length());
+        ByteOrderMark mark = new BOMInputStream(
+                        firstLineOf(bytes), ByteOrderMark.UTF_8, ByteOrderMark.UTF_16LE, ByteOrderMark.UTF_16BE)
+                .getBOM();
+        bytes.reset();
+        bytes.skipNBytes(mark == null ? 0 : mark.length());
+        return new TextInput(bytes, Optional.ofNullable(mark).map(found -> Charset.forName(found.getCharsetName())));
+    }
+
+    /** Commons IO reads ahead, and would hold back a short first line of a pipe until more input arrives. */
+    @SuppressWarnings("InputStreamSlowMultibyteRead") // at most three bytes are read
+    private static InputStream firstLineOf(InputStream in) {
+        return new InputStream() {
+            @Override
+            public int read() throws IOException {
+                int next = in.read();
+                return next == '\n' || next == '\r' ? -1 : next;
+            }
+        };
     }
 
     /**

@@ -9,6 +9,8 @@ import io.corduroy.server.login.Users;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.SequenceInputStream;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -60,6 +62,26 @@ class TextLinesTest {
         assertThat(lines.ready()).isTrue();
         assertThat(lines.next()).contains("b");
         assertThat(lines.ready()).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'',UTF-8", "y,UTF-8", "42,UTF-8", "421,UTF-8", "\uFEFF,UTF-8", "\uFEFFy,UTF-16LE", "\uFEFFy,UTF-16BE"})
+    void aLineIsReturnedWithoutWaitingForMoreInput(String line, String encoding) throws IOException {
+        InputStream openPipe = new InputStream() {
+            @Override
+            public int read() {
+                throw new AssertionError("waited for input beyond the first line");
+            }
+
+            @Override
+            public int read(byte[] target, int offset, int length) {
+                return read();
+            }
+        };
+        InputStream typed = new ByteArrayInputStream((line + "\n").getBytes(Charset.forName(encoding)));
+
+        assertThat(new TextLines(new SequenceInputStream(typed, openPipe), "test").next())
+                .contains(line.replace("\uFEFF", ""));
     }
 
     @Test
