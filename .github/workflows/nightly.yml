@@ -16,7 +16,7 @@ jobs:
       fail-fast: false
       matrix:
         # As in .ci/release.
-        group: [models, cluster, faults, alone, releases, specification, kafka, applications, product, servers, transactions, javax]
+        group: [models, cluster, faults, scale, alone, releases, upgrades, specification, kafka, applications, product, servers, transactions, javax]
     container:
       # The fault tests need root, network namespaces and loop devices. The script installs Debian's packages.
       image: debian:12
