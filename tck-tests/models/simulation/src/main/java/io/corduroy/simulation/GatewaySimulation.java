@@ -60,7 +60,15 @@ public final class GatewaySimulation implements Run {
         ledger.useSettings(settings.broker().newDestinations());
         node = new SimulatedNode(world, network, settings, ledger, Mutant.NONE);
         Stage stage = new Stage(world, totals, network, node.addresses(), any -> world.nowMs(), node::onAttached);
-        workload = overloads ? new OverloadWorkload(stage, mutant)::run : new GatewayWorkload(stage, node, mutant)::run;
+        if (overloads) {
+            OverloadWorkload overload = new OverloadWorkload(stage, mutant);
+            workload = () -> {
+                node.awaitListening(); // its clients do not retry, and a real node opens its listeners last
+                overload.run();
+            };
+        } else {
+            workload = new GatewayWorkload(stage, node, mutant)::run;
+        }
     }
 
     @Override

@@ -80,6 +80,13 @@ public final class SimulatedNode implements NodeView, AdminDesk {
         starting.run(starting::start);
     }
 
+    /** Runs the world until the started node accepts links, or to the first violation. */
+    public void awaitListening() {
+        while ((process == null || !process.isListening()) && world.violations().isEmpty()) {
+            world.run(world.nowUs() + 100);
+        }
+    }
+
     /** Schedules a crash during one of the next disk operations. */
     public void crashSoon() {
         if (process != null) {

@@ -42,6 +42,7 @@ public final class LimitsWorkload implements Workload {
     private static final int FORWARDED_HEAD_BYTES = 96;
 
     private static final long POLL_US = 50_000;
+    private static final int CALM_POLLS = 100;
     private static final int MIN_ROUNDS = 2;
 
     private final Stage stage;
@@ -334,11 +335,22 @@ public final class LimitsWorkload implements Workload {
         }
 
         private void judge(Publisher publisher) {
-            if (way == Way.MOVED_TO_RING) { // an earlier move may have gone on while the queues were emptied
-                drain(publisher.connection, queue, () -> judgeRound(publisher));
+            if (way == Way.MOVED_TO_RING) {
+                awaitMoved(publisher, CALM_POLLS);
             } else {
                 judgeRound(publisher);
             }
+        }
+
+        /** A move that failed may have taken messages that are in neither queue until the faults end. */
+        private void awaitMoved(Publisher publisher, int pollsLeft) {
+            drain(publisher.connection, queue, () -> {
+                if (pollsLeft == 0 || confirmed.stream().allMatch(each -> seen.contains(each.number))) {
+                    judgeRound(publisher);
+                } else {
+                    publisher.connection.after(POLL_US, () -> awaitMoved(publisher, calm ? pollsLeft - 1 : pollsLeft));
+                }
+            });
         }
 
         private void judgeRound(Publisher publisher) {
