@@ -1,13 +1,11 @@
 package io.corduroy.compatibility;
 
-import io.corduroy.harness.Await;
 import io.corduroy.protocol.AdminVerb;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -24,25 +22,8 @@ final class Admin implements AutoCloseable {
         connection = client.client(url).createConnection();
     }
 
-    /** The client repeats no administrative request whose link is lost, so this repeats those that only read. */
-    List<Map<String, String>> ask(AdminVerb verb, Map<String, String> arguments) throws JMSException {
-        List<Map<String, String>> rows = new ArrayList<>();
-        Await.until(verb.key() + " is answered", () -> {
-            try {
-                rows.addAll(askOnce(verb, arguments));
-                return true;
-            } catch (JMSException e) {
-                if (verb.isReadOnly() && "OUTCOME_UNKNOWN".equals(e.getErrorCode())) {
-                    return false;
-                }
-                throw e;
-            }
-        });
-        return rows;
-    }
-
     @SuppressWarnings("unchecked") // the return type of AdminConnection.administer
-    private List<Map<String, String>> askOnce(AdminVerb verb, Map<String, String> arguments) throws JMSException {
+    List<Map<String, String>> ask(AdminVerb verb, Map<String, String> arguments) throws JMSException {
         try {
             return (List<Map<String, String>>)
                     administer.invoke(connection, verbs.getField(verb.name()).get(null), arguments);

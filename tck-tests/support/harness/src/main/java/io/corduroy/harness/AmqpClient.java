@@ -54,6 +54,7 @@ public final class AmqpClient implements AutoCloseable {
     /** The header of the SASL layer. */
     public static final long SASL = 0x414d5150_03010000L;
 
+    private static final int TIMEOUT_MS = 60_000;
     private static final int PAYLOAD_BYTES = 60_000;
 
     /** A received frame. The performative of a heartbeat is an empty string. */
@@ -97,7 +98,7 @@ public final class AmqpClient implements AutoCloseable {
     public AmqpClient(Socket socket, InetSocketAddress address) throws IOException {
         this.socket = socket;
         socket.setTcpNoDelay(true);
-        socket.setSoTimeout((int) Await.LIMIT_MS);
+        socket.setSoTimeout(TIMEOUT_MS);
         socket.setReceiveBufferSize(64 << 10);
         socket.connect(address);
         in = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
@@ -323,7 +324,7 @@ public final class AmqpClient implements AutoCloseable {
     private Optional<Frame> find(Class<?> type) throws IOException {
         long startNs = System.nanoTime();
         try {
-            for (int i = 0; Duration.ofNanos(System.nanoTime() - startNs).toMillis() < Await.LIMIT_MS; i++) {
+            for (int i = 0; Duration.ofNanos(System.nanoTime() - startNs).toMillis() < TIMEOUT_MS; i++) {
                 if (i == skipped.size()) {
                     skipped.add(read());
                 }

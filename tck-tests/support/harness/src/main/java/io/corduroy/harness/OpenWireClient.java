@@ -43,6 +43,8 @@ import org.apache.activemq.util.ByteSequence;
 
 /** Sends OpenWire commands in any order, through Classic's codec. Needs {@code activemq-client}. */
 public final class OpenWireClient implements AutoCloseable {
+    private static final int TIMEOUT_MS = 60_000;
+
     private final Socket socket = new Socket();
     private final DataInputStream in;
     private final OpenWireFormat format;
@@ -54,7 +56,7 @@ public final class OpenWireClient implements AutoCloseable {
     /** Connects and negotiates; an inactivity limit of 0 turns heartbeats off. */
     public OpenWireClient(InetSocketAddress address, int maxInactivityMs) throws IOException {
         socket.setTcpNoDelay(true);
-        socket.setSoTimeout((int) Await.LIMIT_MS);
+        socket.setSoTimeout(TIMEOUT_MS);
         socket.setReceiveBufferSize(64 << 10);
         socket.connect(address);
         in = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
@@ -225,7 +227,7 @@ public final class OpenWireClient implements AutoCloseable {
         try {
             for (int i = 0; ; i++) {
                 if (Duration.ofNanos(System.nanoTime() - startNs).toMillis()
-                        > Await.LIMIT_MS) { // heartbeats defeat the timeout of a read
+                        > TIMEOUT_MS) { // heartbeats defeat the timeout of a read
                     throw new IOException("the awaited command did not arrive");
                 }
                 if (i == skipped.size()) {
