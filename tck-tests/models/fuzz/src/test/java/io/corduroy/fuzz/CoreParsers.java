@@ -34,9 +34,11 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.activemq.artemis.utils.SelectorTranslator;
+import org.jspecify.annotations.Nullable;
 
 /** The Core listener's packets, messages and filters, and seeds for them. */
 final class CoreParsers {
@@ -116,11 +118,24 @@ final class CoreParsers {
                         .remaining())
                 .isGreaterThan(delivered.body().remaining());
         assertThat(delivered.type()).isEqualTo(sent.type());
-        assertThat(delivered.id()).isEqualTo(sent.id());
+        assertThat(shownByArtemis(delivered.id())).isEqualTo(shownByArtemis(sent.id()));
         OutboundMessage forwarded = CoreMessageConverter.toGateway(delivered, QUEUE, 4 * MAX_BYTES);
         assertThat(EncodedMessage.of(MessageEncoder.encode(forwarded.fields)).body())
                 .isEqualTo(head.body());
         return true;
+    }
+
+    /** Artemis' client sets the version and the variant of every ID that it decodes. */
+    private static String shownByArtemis(@Nullable UUID id) {
+        if (id == null) {
+            return "";
+        }
+        byte[] bytes = ByteBuffer.allocate(16)
+                .putLong(id.getMostSignificantBits())
+                .putLong(id.getLeastSignificantBits())
+                .array();
+        return new org.apache.activemq.artemis.utils.UUID(org.apache.activemq.artemis.utils.UUID.TYPE_TIME_BASED, bytes)
+                .toString();
     }
 
     /** A client deletes a durable subscription unless it is told exactly the filter that it has made of its selector. */

@@ -21,7 +21,11 @@ import java.util.List;
 /** Three server processes whose fsyncs can be delayed, and what an operator sees of them. Each leads one log partition. */
 final class WatchedCluster implements AutoCloseable {
     static final List<Integer> NODES = List.of(1, 2, 3);
-    static final List<String> JVM_OPTIONS = List.of("-Xmx256m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC");
+    static final List<String> JVM_OPTIONS = List.of(
+            "-Xmx256m",
+            "-XX:TieredStopAtLevel=1",
+            "-XX:+UseSerialGC",
+            "-XX:-UseG1GC"); // JAVA_TOOL_OPTIONS may select G1
     /** What a node logs when it gives up a leadership because of its disk. */
     static final String HANDOVER = "the disk is impaired";
 
