@@ -90,7 +90,7 @@ groups:
           summary: '{{ $labels.instance }} uses more than 90% of its heap.'
           description: 'Raise the maximum heap size.'
       - alert: CorduroyQueueNotMoving
-        expr: max by (job, name) (corduroy_destination_oldest_message_age_ms{kind="queue", name!~"DLQ.*"} unless corduroy_destination_paused == 1) > 900000
+        expr: max by (job, name) (corduroy_destination_oldest_message_age_ms{kind="queue", name!~"(DLQ|ActiveMQ[.]DLQ|EXP[.]|ExpiryQueue).*"} unless corduroy_destination_paused == 1) > 900000
         for: 5m
         labels:
           severity: warning

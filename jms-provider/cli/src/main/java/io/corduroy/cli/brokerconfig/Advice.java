@@ -32,7 +32,7 @@ final class Advice {
                     STORE),
             unsupported(
                     "jdbc.*|store|persistenceFactory|replicatedLevelDB",
-                    "messages are stored in node.data; for failover set cluster.nodes"),
+                    "messages are stored in node.data; for failover, run a cluster as the end of the report says"),
             unsupported(
                     "memoryPersistenceAdapter|deleteAllMessagesOnStartup",
                     "leave node.data empty to keep messages in memory"),
@@ -44,7 +44,7 @@ final class Advice {
                     MEMORY),
             unsupported(
                     "networkConnector.*|networkBridge.*|ha-policy|cluster-.*|connectors|.*-groups|grouping-handler|redistribution-delay|network-check-.*",
-                    "set cluster.nodes: every node serves every destination"),
+                    "run a cluster, in which every node serves every destination; the report ends with the steps"),
             unsupported(
                     "discoveryUri|(update|rebalance)Cluster.*|connection-routers",
                     "list the nodes in the clients' URL"),
@@ -159,6 +159,7 @@ final class Advice {
             unnecessary(
                     "default-.*-routing-type=anycast|auto-delete-queues-message-count=0|expiration=0|config-delete-.*=off|max-disk-usage=(100|-1)",
                     "Corduroy does the same"),
+            unnecessary("max-disk-usage=90", "it is Artemis' default; here sends fail when the disk is full"),
             unsupported(
                     "expireMessagesPeriod=0|message-expiry-scan-period=-1",
                     "messages also expire while they have no consumer"),

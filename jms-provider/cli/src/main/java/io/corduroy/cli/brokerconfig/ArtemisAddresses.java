@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Converts Artemis's addresses, queues and diverts. */
@@ -17,6 +18,9 @@ final class ArtemisAddresses {
 
     /** The address of each queue that has another name. Its settings and rights are those of the address. */
     final Map<Wildcard, Wildcard> aliases = new LinkedHashMap<>();
+
+    /** The names of the dead-letter and expiry queues that Artemis creates. Each has an alias for a pattern that covers them. */
+    final List<Pattern> generated = new ArrayList<>();
 
     private final ConfigItem core;
     private final TargetConfig target;
@@ -50,6 +54,15 @@ final class ArtemisAddresses {
 
     List<ConfigItem> queuesOf(String address) {
         return queuesOfAddress.computeIfAbsent(address, any -> new ArrayList<>());
+    }
+
+    /** Whether the rights of an alias's address can apply to any of some queues. */
+    boolean mayBeAlias(Wildcard names, Wildcard alias) {
+        return names.overlaps(alias)
+                && (alias.isName()
+                        || !names.isName()
+                        || generated.stream()
+                                .anyMatch(each -> each.matcher(names.name()).matches()));
     }
 
     /** The queue that stands for an address to which the broker sends messages. */

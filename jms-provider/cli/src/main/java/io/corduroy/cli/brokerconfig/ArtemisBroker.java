@@ -35,7 +35,7 @@ record ArtemisBroker(SourceFiles sources, TargetConfig target) {
         ConnectorConverter connectors = new ConnectorConverter(sources, target);
         core.at("acceptors/acceptor").forEach(connectors::addArtemis);
         connectors.convert();
-        new ArtemisSecurity(sources, target, addresses.aliases).convert(core, dialect);
+        new ArtemisSecurity(sources, target, addresses).convert(core, dialect);
         boolean hasBareNames =
                 target.settings.containsKey("amqp.address") || target.settings.containsKey("stomp.address");
         if (dialect.isEmpty()) {

@@ -47,13 +47,12 @@ final class ArtemisSecurity {
     private final TargetConfig target;
     private final List<Match> matches = new ArrayList<>();
 
-    /** Queues whose rights are those of an address with another name. */
-    private final Map<Wildcard, Wildcard> aliases;
+    private final ArtemisAddresses addresses;
 
     private final List<Wildcard> temporaryNames = new ArrayList<>(List.of(Wildcard.literal(TEMPORARY_NAME)));
 
-    ArtemisSecurity(SourceFiles sources, TargetConfig target, Map<Wildcard, Wildcard> aliases) {
-        this.aliases = aliases;
+    ArtemisSecurity(SourceFiles sources, TargetConfig target, ArtemisAddresses addresses) {
+        this.addresses = addresses;
         this.sources = sources;
         this.target = target;
     }
@@ -196,9 +195,9 @@ final class ArtemisSecurity {
             match.item.unsupported(denied + ", which another match may deny" + advice);
         } else {
             Predicate<Wildcard> safe = part -> permitted(part, role, right)
-                    && aliases.entrySet().stream()
+                    && addresses.aliases.entrySet().stream()
                             .noneMatch(alias -> right.kind.equals("queue")
-                                    && part.overlaps(alias.getKey())
+                                    && addresses.mayBeAlias(part, alias.getKey())
                                     && !permitted(alias.getValue(), role, right));
             List<Wildcard> parts = new ArrayList<>(match.pattern.parts());
             if (parts.isEmpty() || parts.removeIf(safe.negate())) {
@@ -209,7 +208,7 @@ final class ArtemisSecurity {
                         + ", which includes names that Artemis may deny; it keeps the permitted declared destinations"
                         + advice);
             }
-            aliases.forEach((queue, address) -> {
+            addresses.aliases.forEach((queue, address) -> {
                 if (right.kind.equals("queue")
                         && queue.isName()
                         && match.pattern.covers(address)

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Converts Artemis's address-settings. For each element, the most specific match that has it decides. */
@@ -195,6 +196,8 @@ final class ArtemisSettings {
                 }
                 if (ArtemisSecurity.isEnabled(core)
                         && core.at("security-settings/security-setting").size() > 1) {
+                    addresses.generated.add(Pattern.compile(
+                            Pattern.quote(prefix) + "(?s).+" + Pattern.quote(value(use + "-queue-suffix", ""))));
                     addresses.aliases.merge(
                             Wildcard.of(prefix.substring(0, prefix.lastIndexOf('.') + 1) + "#", "#"),
                             Wildcard.literal(name),

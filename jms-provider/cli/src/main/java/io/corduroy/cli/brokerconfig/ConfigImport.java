@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The result of converting the configuration of ActiveMQ Classic or Artemis. */
@@ -21,8 +20,11 @@ public final class ConfigImport {
     /** The users file, which the caller writes from {@link #passwords}. */
     public static final String USERS = "users.txt";
 
-    /** The file with all findings. */
+    /** The file with the findings that need a decision. */
     public static final String REPORT = "report.txt";
+
+    /** The file with all findings. */
+    public static final String ITEMS = "items.txt";
 
     /** A new user for administration, because no user of the original gets the admin right. */
     public static final String ADMINISTRATOR = "corduroy-admin";
@@ -79,8 +81,9 @@ public final class ConfigImport {
         findings = sources.roots.stream()
                 .flatMap(item -> item.report("", Optional.empty()).stream())
                 .toList();
-        target.files.put(
-                REPORT, findings.stream().map(finding -> finding.line() + "\n").collect(Collectors.joining()));
+        ConversionReport report = new ConversionReport(findings);
+        target.files.put(REPORT, report.text());
+        target.files.put(ITEMS, report.items());
         target.files.put(DEFINITIONS, target.definitions.text(target.access.isEnforced()));
         target.files.put(CONFIGURATION, target.yaml());
     }

@@ -136,12 +136,10 @@ public final class MigrateConfig extends Action {
     }
 
     private void print(ConfigImport result, PrintWriter out) {
-        List<Finding> unsupported = result.findings().stream()
-                .filter(finding -> finding.verdict() == Finding.Verdict.UNSUPPORTED && !finding.inherited())
-                .toList();
-        unsupported.forEach(finding -> out.println(finding.line()));
-        out.println(unsupported.size() + " unsupported; " + directory.resolve(ConfigImport.REPORT)
-                + " lists every item. Next:");
+        List<Finding> decisions = new ConversionReport(result.findings()).decisions();
+        decisions.forEach(finding -> out.println(finding.line()));
+        out.println("Unsupported items that need a decision: " + decisions.size() + ". Read "
+                + directory.resolve(ConfigImport.REPORT) + ". Next:");
         out.println("  corduroy server start --config "
                 + shellWord(directory.resolve(ConfigImport.CONFIGURATION).toString())
                 + (result.isInMemory() ? " --in-memory" : ""));

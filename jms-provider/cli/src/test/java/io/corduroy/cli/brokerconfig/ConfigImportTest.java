@@ -79,7 +79,7 @@ class ConfigImportTest {
     }
 
     private static String report(ConfigImport result) {
-        return result.files().getOrDefault(ConfigImport.REPORT, "");
+        return result.files().getOrDefault(ConfigImport.ITEMS, "");
     }
 
     private static String definitions(ConfigImport result) {

@@ -7,6 +7,7 @@ import io.corduroy.cli.command.ExitCode;
 import io.corduroy.harness.CommandProcess;
 import io.corduroy.server.Node;
 import io.corduroy.server.config.NodeConfig;
+import io.corduroy.transport.LocalPorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,6 +49,109 @@ class MigrateConfigTest {
                                 directory.resolve("new").toString()),
                         Stream.of(more))
                 .toArray(String[]::new));
+    }
+
+    @Test
+    void aClusterStartsFromTheStepsOfTheReport(@TempDir Path directory) throws IOException {
+        convert(directory, XML.replace(" persistent='false'", ""));
+        Path results = directory.resolve("new");
+        assertThat(results.resolve("report.txt"))
+                .content()
+                .contains(
+                        "delete the line node.definitions",
+                        "node.id",
+                        "cluster.nodes",
+                        "cluster.secret",
+                        "definitions import");
+        Files.write(
+                results.resolve("corduroy.yaml"),
+                Files.readAllLines(results.resolve("corduroy.yaml")).stream()
+                        .filter(line -> !line.startsWith("node.definitions"))
+                        .toList());
+        NodeConfig config = NodeConfig.read(results.resolve("corduroy.yaml"))
+                .withAssignment("listen.address=127.0.0.1:0")
+                .withAssignment("node.id=1")
+                .withAssignment("cluster.secret=" + "s".repeat(32))
+                .withAssignment("cluster.nodes=1=127.0.0.1:" + LocalPorts.reserve(2));
+
+        try (Node node = Node.start(config)) {
+            String url = "--url=" + node.listen();
+            String password = "--password="
+                    + Files.readString(results.resolve("admin.password")).strip();
+            assertThat(CommandRun.of(
+                                    "definitions",
+                                    "import",
+                                    results.resolve("definitions.json").toString(),
+                                    url,
+                                    "--user=corduroy-admin",
+                                    password)
+                            .status())
+                    .isZero();
+
+            assertThat(CommandRun.of(
+                                    "message",
+                                    "send",
+                                    "orders.eu",
+                                    "--text=x",
+                                    url,
+                                    "--user=ada",
+                                    "--password=hush-ada")
+                            .status())
+                    .isZero();
+            assertThat(CommandRun.of("message", "send", "pay", "--text=x", url, "--user=ada", "--password=hush-ada")
+                            .err())
+                    .contains("not authorized");
+        }
+    }
+
+    @Test
+    void theReportBeginsWithTheDecisionsAndOmitsWhatArtemisGenerates(@TempDir Path directory) throws IOException {
+        CommandRun run = convert(directory, """
+                <core>
+                  <security-enabled>false</security-enabled>
+                  <max-disk-usage>90</max-disk-usage>
+                  <journal-type>NIO</journal-type>
+                  <acceptors>
+                    <acceptor name='artemis'>tcp://127.0.0.1:61616?protocols=CORE,HORNETQ,MQTT</acceptor>
+                    <acceptor name='sensors'>tcp://127.0.0.1:1884?protocols=MQTT</acceptor>
+                  </acceptors>
+                </core>""");
+
+        assertThat(run.out()).contains("need a decision: 1");
+        List<String> report = Files.readAllLines(directory.resolve("new/report.txt"));
+        assertThat(report.get(1)).contains("acceptor[sensors]");
+        assertThat(report)
+                .hasSizeLessThan(20)
+                .noneMatch(line -> line.matches(".*(max-disk-usage|journal-type|acceptor\\[artemis]).*"));
+        assertThat(directory.resolve("new/items.txt"))
+                .content()
+                .contains("max-disk-usage", "journal-type", "acceptor[artemis]");
+    }
+
+    @Test
+    void aDeadLetterSuffixKeepsTheRightsOnDeclaredQueues(@TempDir Path directory) throws IOException {
+        convert(directory, """
+                <core>
+                  <security-settings>
+                    <security-setting match='#'><permission type='consume' roles='operators'/></security-setting>
+                    <security-setting match='shop.#'><permission type='consume' roles='shop'/></security-setting>
+                  </security-settings>
+                  <address-settings><address-setting match='#'>
+                    <dead-letter-address>failed</dead-letter-address>
+                    <auto-create-dead-letter-resources>true</auto-create-dead-letter-resources>
+                    <dead-letter-queue-prefix></dead-letter-queue-prefix>
+                    <dead-letter-queue-suffix>.failed</dead-letter-queue-suffix>
+                  </address-setting></address-settings>
+                  <addresses>
+                    <address name='shop.orders'><anycast><queue name='shop.orders'/></anycast></address>
+                    <address name='shop.orders.failed'><anycast><queue name='shop.orders.failed'/></anycast></address>
+                  </addresses>
+                </core>""");
+
+        assertThat(directory.resolve("new/definitions.json"))
+                .content()
+                .contains("\"queue:shop.orders\"")
+                .doesNotContain("\"queue:shop.orders.failed\"", "\"queue:shop.*\"");
     }
 
     private static Node start(Path directory) throws IOException {
