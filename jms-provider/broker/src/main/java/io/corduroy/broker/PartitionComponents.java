@@ -160,6 +160,7 @@ final class PartitionComponents {
         outcomes = new OutcomeResolver(context, clients, transactions, inDoubt, coordinator);
         limits = new RequestLimits(context, clients);
         SelectorSweep selectors = new SelectorSweep(state, journal, port, dispatcher);
+        dispatcher.replayWaits.use(selectors::pendingFor);
         AdmissionControl quotas = new AdmissionControl(state, journal, depths, selectors::unsweptCount);
         sends = new SendHandler(context, deletions, placement, quotas, transactions, clients, limits.memory);
         VirtualTopics virtualTopics = new VirtualTopics(state, journal, outboxes, depths, selectors::sweptBelow);

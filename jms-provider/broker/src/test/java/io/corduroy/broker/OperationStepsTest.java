@@ -57,7 +57,11 @@ class OperationStepsTest {
         }
 
         @Override
-        public void forward(DestinationName outbox, DestinationName target, Consumer<Optional<String>> whenEnded) {
+        public void forward(
+                DestinationName outbox,
+                DestinationName target,
+                String subscription,
+                Consumer<Optional<String>> whenEnded) {
             throw new AssertionError("no move");
         }
 

@@ -109,7 +109,11 @@ class RelayMigrationTest {
         }
 
         @Override
-        public void forward(DestinationName outbox, DestinationName target, Consumer<Optional<String>> whenEnded) {
+        public void forward(
+                DestinationName outbox,
+                DestinationName target,
+                String subscription,
+                Consumer<Optional<String>> whenEnded) {
             assertThat(target).isEqualTo(TOPIC);
             requests.add(() -> {
                 TestClient transfer = service();

@@ -23,7 +23,11 @@ class SplitObstaclesTest extends ReplayFixture {
     /** Starts transfers and calls that never end. */
     private static final class Stalled extends TopicMovesTest.Unused {
         @Override
-        public void forward(DestinationName outbox, DestinationName target, Consumer<Optional<String>> whenEnded) {}
+        public void forward(
+                DestinationName outbox,
+                DestinationName target,
+                String subscription,
+                Consumer<Optional<String>> whenEnded) {}
 
         @Override
         public void call(int to, OperationCall call, Map<String, String> arguments, Consumer<Reply> whenEnded) {}

@@ -71,7 +71,11 @@ class TopicMovesTest {
         }
 
         @Override
-        public void forward(DestinationName outbox, DestinationName target, Consumer<Optional<String>> whenEnded) {
+        public void forward(
+                DestinationName outbox,
+                DestinationName target,
+                String subscription,
+                Consumer<Optional<String>> whenEnded) {
             throw new AssertionError();
         }
 

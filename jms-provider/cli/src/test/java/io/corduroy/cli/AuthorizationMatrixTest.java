@@ -14,6 +14,7 @@ import io.corduroy.harness.StompClient;
 import io.corduroy.harness.TokenIssuer;
 import io.corduroy.harness.WebSocketClient;
 import io.corduroy.protocol.AdminVerb;
+import io.corduroy.protocol.admin.AdminColumn;
 import io.corduroy.protocol.admin.AdminRequest;
 import io.corduroy.protocol.admin.VerbSpec;
 import io.corduroy.protocol.frame.ServerFrame;
@@ -348,6 +349,33 @@ class AuthorizationMatrixTest {
                         .createSession()
                         .createConsumer(session.createQueue("app.a"))
                         .close());
+        assertThat(wrongCells).isEmpty();
+    }
+
+    @Test
+    void theMessagesOfASubscription() throws Exception {
+        String address = "subscription:app.b//inspected";
+        server.administer("subscription create app.b inspected --shared");
+        AdminRequest stat = AdminRequest.statOf(address);
+        String inbox = AdminColumn.INBOX.textIn(((AdminConnection) connection("admin"))
+                .administer(stat.verb(), stat.arguments())
+                .get(0));
+
+        jms(
+                "browse",
+                "browse",
+                (session, user) -> ((AdminConnection) connection(user))
+                        .browseSubscription(session, address, "", false)
+                        .hasMoreElements());
+        jms("deliver", "manage", (session, user) -> send(session, session.createQueue(inbox)));
+        jms("deliver to an inbox that exists", "manage", (session, user) -> send(session, session.createQueue(inbox)));
+        jms(
+                "consume from the inbox",
+                "",
+                (session, user) ->
+                        session.createConsumer(session.createQueue(inbox)).close());
+        check("message/browse", "browse", user -> post(user, "message.browse", Map.of("name", address)));
+
         assertThat(wrongCells).isEmpty();
     }
 

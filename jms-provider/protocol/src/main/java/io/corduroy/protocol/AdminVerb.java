@@ -40,9 +40,9 @@ public enum AdminVerb {
     SUBSCRIPTION_STAT("subscription.stat", Effect.READS, "Show metrics of a subscription."),
 
     /** Removes messages that are not in flight, oldest first. One row. */
-    MESSAGE_PURGE("message.purge", Effect.CHANGES, "Remove messages from a queue."),
+    MESSAGE_PURGE("message.purge", Effect.CHANGES, "Remove messages from a queue or subscription."),
     /** Moves messages that are not in flight, oldest first, to another queue, as far as its limits allow. One row. */
-    MESSAGE_MOVE("message.move", Effect.CHANGES, "Move messages from one queue to another."),
+    MESSAGE_MOVE("message.move", Effect.CHANGES, "Move messages from one queue or subscription to another."),
 
     /**
      * A row per transaction and participating partition, and per commit that other partitions have not yet confirmed. A
@@ -148,13 +148,18 @@ public enum AdminVerb {
     GROUP_RESET("group.reset", Effect.CHANGES, "Set the offsets of a stopped consumer group."),
 
     /** Sets the setting {@code paused}. Returns nothing. */
-    QUEUE_PAUSE("queue.pause", Effect.CHANGES, "Stop dispatching from a queue. It still accepts messages."),
+    QUEUE_PAUSE(
+            "queue.pause", Effect.CHANGES, "Stop dispatching from a queue or subscription. It still accepts messages."),
     /** Clears the setting {@code paused}. Returns nothing. */
-    QUEUE_RESUME("queue.resume", Effect.CHANGES, "Resume dispatching from a paused queue."),
+    QUEUE_RESUME("queue.resume", Effect.CHANGES, "Resume dispatching from a paused queue or subscription."),
     /** At least one row per partition of the queue. */
-    QUEUE_DIAGNOSE("queue.diagnose", Effect.READS, "Explain why a queue's messages are not being consumed."),
+    QUEUE_DIAGNOSE(
+            "queue.diagnose",
+            Effect.READS,
+            "Explain why the messages of a queue or subscription are not being consumed."),
     /** Each message moves atomically. A row per original destination. */
-    MESSAGE_RETRY("message.retry", Effect.CHANGES, "Move dead letters back to their original queues."),
+    MESSAGE_RETRY(
+            "message.retry", Effect.CHANGES, "Move dead letters back to their original queues and subscriptions."),
     /** A row per stream partition. */
     STREAM_OFFSETS("stream.describe", Effect.READS, "Show the offsets of a stream's partitions."),
     /** A row per stream partition and durable subscription. */
@@ -234,7 +239,7 @@ public enum AdminVerb {
     /** A row per binding. */
     TOPIC_BINDINGS("topic.bindings", Effect.LISTS, "List the queues that are bound to topics."),
     /** Ends the delays, earliest first. Not atomic across partitions, and can be repeated. One row. */
-    MESSAGE_DELIVER("message.deliver", Effect.CHANGES, "Deliver a queue's delayed messages now."),
+    MESSAGE_DELIVER("message.deliver", Effect.CHANGES, "Deliver the delayed messages of a queue or subscription now."),
 
     /** A row per setting that differs from the configuration. Each destination changes atomically; it can be repeated. */
     DESTINATION_APPLY_RULES(

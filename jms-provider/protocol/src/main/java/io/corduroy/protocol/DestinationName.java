@@ -64,6 +64,9 @@ public record DestinationName(Kind kind, String name, int queuePartition) implem
      */
     public static final String OUTBOX_PREFIX = "corduroy.outbox.7c1e94d3.";
 
+    /** Prefix of the outboxes whose target is one subscription on their own partition. */
+    public static final String INBOX_PREFIX = OUTBOX_PREFIX + "inbox-7c1e94d3-";
+
     /** Written out, like {@link #hashCode}: the generated method is a tree of method handles, which is slow to compile. */
     @Override
     public boolean equals(@Nullable Object other) {
@@ -102,5 +105,10 @@ public record DestinationName(Kind kind, String name, int queuePartition) implem
     /** Whether this is a queue that the server forwards from; see {@link #OUTBOX_PREFIX}. */
     public boolean isOutbox() {
         return kind == Kind.QUEUE && name.startsWith(OUTBOX_PREFIX);
+    }
+
+    /** Whether this is the outbox through which messages reach one subscription; see {@link #INBOX_PREFIX}. */
+    public boolean isInbox() {
+        return kind == Kind.QUEUE && name.startsWith(INBOX_PREFIX);
     }
 }

@@ -6,6 +6,7 @@ import io.corduroy.protocol.DestinationName.Kind;
 import io.corduroy.protocol.admin.AdminArgument;
 import io.corduroy.protocol.admin.AdminColumn;
 import io.corduroy.protocol.admin.AdminRequest;
+import io.corduroy.protocol.destination.SubscriptionAddress;
 import io.corduroy.protocol.group.GroupView;
 import io.corduroy.protocol.routing.Binding;
 import io.corduroy.protocol.routing.VirtualQueue;
@@ -51,11 +52,11 @@ public final class VerbRules {
                 DestinationName fork = queue(request.required(AdminArgument.FORK_NAME));
                 yield user.denial(Right.CREATE, fork).or(() -> user.denial(Right.SEND, fork));
             }
-            case MESSAGE_MOVE -> user.denial(Right.SEND, queue(request.required(AdminArgument.TO)));
+            case MESSAGE_MOVE -> denialToReach(user, request.required(AdminArgument.TO));
             // Unless it is restricted to one queue, a retry can reach any.
             case MESSAGE_RETRY ->
                 request.text(AdminArgument.ONLY_TO)
-                        .map(name -> user.denial(Right.SEND, queue(name)))
+                        .map(name -> denialToReach(user, name))
                         .orElseGet(() -> user.denial(Right.ADMIN));
             case TOPIC_BIND -> user.denial(Right.SEND, queue(request.required(AdminArgument.QUEUE)));
             case SUBSCRIPTION_CREATE ->
@@ -63,6 +64,13 @@ public final class VerbRules {
                         .or(() -> Binding.of(request).flatMap(binding -> user.denial(Right.SEND, binding.target())));
             default -> throw new IllegalStateException(request.verb() + " names no queue that it fills");
         };
+    }
+
+    /** A delivery to one subscription bypasses its selector and its limits, so the right to publish is not enough. */
+    private static Optional<String> denialToReach(Permissions user, String target) {
+        return SubscriptionAddress.parse(target)
+                .map(address -> user.denial(Right.MANAGE, address.topicName()))
+                .orElseGet(() -> user.denial(Right.SEND, queue(target)));
     }
 
     /** The request to run for a user: rows that will be hidden must not count toward its limit. */

@@ -16,6 +16,7 @@ import io.corduroy.broker.storage.MirrorContacts;
 import io.corduroy.broker.stream.StreamReads;
 import io.corduroy.broker.transaction.XABranches;
 import io.corduroy.broker.tuning.Threshold;
+import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.admin.AdminArgument;
 import io.corduroy.protocol.admin.AdminColumn;
@@ -192,10 +193,16 @@ public final class AdminRequestHandler {
             case QUEUE_CREATE -> destinations.createDestination(call, DestinationName.Kind.QUEUE);
             case TOPIC_CREATE -> destinations.createDestination(call, DestinationName.Kind.TOPIC);
             case QUEUE_ALTER, TOPIC_ALTER -> destinations.alter(call, destinations.changesOf(call));
-            case QUEUE_PAUSE -> destinations.alter(call, Map.of(DestinationSetting.PAUSED.key(), "true"));
-            case QUEUE_RESUME -> destinations.alter(call, Map.of(DestinationSetting.PAUSED.key(), "false"));
-            case QUEUE_DIAGNOSE ->
-                call.respond(tables.diagnosis(destinations.destination(call, AdminArgument.NAME), journal.nowMs()));
+            case QUEUE_PAUSE, QUEUE_RESUME -> {
+                Map<String, String> change =
+                        Map.of(DestinationSetting.PAUSED.key(), String.valueOf(call.verb() == AdminVerb.QUEUE_PAUSE));
+                if (call.request().subscription().isPresent()) {
+                    subscriptions.alterInbox(call, change);
+                } else {
+                    destinations.alter(call, change);
+                }
+            }
+            case QUEUE_DIAGNOSE -> call.respond(tables.diagnosis(destinations.source(call), journal.nowMs()));
             case CONNECTION_LIST -> listings.add(user, call, clientTables.connections());
             case CONNECTION_CLOSE -> closeConnection(call);
             case CONSUMER_LIST -> listings.add(user, call, clientTables.consumers(call.request()));

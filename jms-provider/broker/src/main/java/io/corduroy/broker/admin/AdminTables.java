@@ -79,7 +79,7 @@ public final class AdminTables {
         return row;
     }
 
-    Map<String, String> subscription(AdminVerb verb, Subscription subscription, long oldestMs, long wallClockMs) {
+    Row subscription(AdminVerb verb, Subscription subscription, long oldestMs, long wallClockMs) {
         Row row = new Row(verb);
         row.set(AdminColumn.TOPIC, subscription.destination().name().name());
         row.set(AdminColumn.SUBSCRIPTION, subscription.spec().name());
@@ -89,8 +89,10 @@ public final class AdminTables {
         row.set(AdminColumn.NO_LOCAL, subscription.spec().noLocal());
         row.set(AdminColumn.PARTITION, partition);
         SubscriptionTotals totals = SubscriptionTotals.of(List.of(subscription), wallClockMs);
-        row.set(AdminColumn.MESSAGES, totals.messages);
-        row.set(AdminColumn.DELAYED, totals.delayed);
+        Destination inbox = subscription.inbox();
+        row.set(AdminColumn.MESSAGES, totals.messages + (inbox == null ? 0 : inbox.waitingCount()));
+        row.set(AdminColumn.DELAYED, totals.delayed + (inbox == null ? 0 : inbox.delayedCount()));
+        row.set(AdminColumn.PAUSED, subscription.isPaused());
         row.set(AdminColumn.IN_FLIGHT, totals.inFlight);
         row.set(AdminColumn.CONSUMERS, totals.consumers);
         row.set(AdminColumn.OLDEST_MS, age(oldestMs, wallClockMs));
@@ -110,8 +112,8 @@ public final class AdminTables {
         }
     }
 
-    List<Map<String, String>> diagnosis(Destination queue, long nowMs) {
-        return QueueDiagnosis.of(dispatcher.of(queue.subscriptions().get(0)), nowMs).stream()
+    List<Map<String, String>> diagnosis(Subscription subscription, long nowMs) {
+        return QueueDiagnosis.of(dispatcher.of(subscription), nowMs).stream()
                 .<Map<String, String>>map(finding -> new Row(AdminVerb.QUEUE_DIAGNOSE)
                         .set(AdminColumn.PARTITION, partition)
                         .set(AdminColumn.REASON, finding.reason())

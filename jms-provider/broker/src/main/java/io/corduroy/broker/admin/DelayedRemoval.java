@@ -24,9 +24,10 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Deletes, moves or delivers a queue's delayed messages. It selects one slice, and waits until that is applied. */
+/** Deletes, moves or delivers the delayed messages of a queue or subscription. It selects one slice, and waits until that is applied. */
 final class DelayedRemoval implements IncrementalTasks.SteppedTask, Dispatcher.ReadWaiter {
 
     private final PartitionState state;
@@ -36,6 +37,8 @@ final class DelayedRemoval implements IncrementalTasks.SteppedTask, Dispatcher.R
     private final AdminCall call;
     private final Order order;
     private final Subscription subscription;
+    private final Destination queue;
+    private final BooleanSupplier hold;
     private final @Nullable Selector selector;
     private final @Nullable ChosenMessages chosen;
     private final long limit;
@@ -48,7 +51,7 @@ final class DelayedRemoval implements IncrementalTasks.SteppedTask, Dispatcher.R
 
     /** What to do, and who gets the number of changed messages. */
     record Order(
-            Destination queue,
+            Subscription from,
             DelayedScan.Ends ends,
             DelayedChange.Action action,
             Optional<DestinationName> target,
@@ -68,11 +71,13 @@ final class DelayedRemoval implements IncrementalTasks.SteppedTask, Dispatcher.R
         this.chores = chores;
         this.call = call;
         this.order = order;
-        this.subscription = order.queue.subscriptions().get(0);
+        this.subscription = order.from;
+        this.queue = subscription.destination();
+        this.hold = parts.dispatcher().replayWaits.holdOf(subscription);
         this.selector = call.selector();
-        this.chosen = ChosenMessages.of(call, order.queue, true);
+        this.chosen = ChosenMessages.of(call, queue, true);
         this.limit = call.request().limit();
-        this.scan = state.delayed().scan(order.queue, order.ends);
+        this.scan = state.delayed().scan(subscription, order.ends);
         this.sliceStart = scan.copy();
     }
 
@@ -84,8 +89,7 @@ final class DelayedRemoval implements IncrementalTasks.SteppedTask, Dispatcher.R
 
     @Override
     public boolean step() {
-        if (parts.dispatcher().replayWaits.defer(subscription, this::onReadEnded)
-                || (room != null && room.defers(this))) {
+        if (parts.dispatcher().replayWaits.defer(hold, this::onReadEnded) || (room != null && room.defers(this))) {
             return false;
         }
         long size = Math.min(
@@ -144,8 +148,8 @@ final class DelayedRemoval implements IncrementalTasks.SteppedTask, Dispatcher.R
                 return true;
             }
             bytes = parts.port().largeMessages(found.lane()).lengthOf(batch, found.position(), found.recordIndex());
-            Origin origin = state.delayed().originOf(order.queue, found, message);
-            bytes = room == null ? bytes : room.atTarget(bytes, order.queue.name(), origin);
+            Origin origin = state.delayed().originOf(queue, found, message);
+            bytes = room == null ? bytes : room.atTarget(bytes, queue.name(), origin);
             SelectorView view = new SelectorView().of(message, state.logId()).movedFrom(origin);
             if (chosen != null && !chosen.includes(found.lane(), found.number(), view)) {
                 verdict = Verdict.NO_MATCH;
@@ -207,12 +211,13 @@ final class DelayedRemoval implements IncrementalTasks.SteppedTask, Dispatcher.R
 
     private DelayedChange changeOf(boolean durable, Optional<DestinationName> target) {
         return new DelayedChange(
-                order.queue.id(),
+                queue.id(),
                 order.action,
                 target,
                 slice.stream()
                         .filter(each -> subscription.isDurable(each.lane()) == durable)
-                        .toList());
+                        .toList(),
+                queue.isQueue() ? 0 : subscription.id());
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.corduroy.broker.admin;
 
+import io.corduroy.broker.attachment.NamedSubscriptions;
 import io.corduroy.broker.attachment.RequestRefused;
 import io.corduroy.broker.connection.AttachedClients;
 import io.corduroy.broker.delivery.DeliveryPort;
@@ -13,12 +14,14 @@ import io.corduroy.broker.destination.WildcardTopics;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.journal.PartitionContext;
 import io.corduroy.broker.record.ClusterLevel;
+import io.corduroy.broker.record.Feature;
 import io.corduroy.broker.record.SettingOrigins;
 import io.corduroy.broker.settings.SettingChecks;
 import io.corduroy.broker.settings.SettingsResolver;
 import io.corduroy.broker.state.OperationState;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.destination.Destination;
+import io.corduroy.broker.state.destination.Subscription;
 import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
@@ -29,6 +32,7 @@ import io.corduroy.protocol.destination.DestinationSettings;
 import io.corduroy.protocol.destination.DestinationType;
 import io.corduroy.protocol.destination.QueueLayout;
 import io.corduroy.protocol.destination.SettingTable;
+import io.corduroy.protocol.destination.SubscriptionAddress;
 import io.corduroy.protocol.routing.TopicPattern;
 import io.corduroy.protocol.value.ErrorCode;
 import io.corduroy.protocol.value.InvalidArgumentException;
@@ -345,10 +349,29 @@ final class DestinationVerbs {
         return found;
     }
 
+    /** Whose messages a verb acts on: those of the queue that it names, or of the durable subscription. */
+    Subscription source(AdminCall call) throws RequestRefused {
+        SubscriptionAddress address = call.request().subscription().orElse(null);
+        if (address == null) {
+            return destination(call, call.request().spec().destinationArgument().orElseThrow())
+                    .subscriptions()
+                    .get(0);
+        }
+        Destination topic = state.destination(
+                address.topicName().withQueuePartition(call.address().queuePartition()));
+        if (topic == null || !call.address().matches(topic)) {
+            throw new RequestRefused(ErrorCode.DESTINATION_UNKNOWN, address.topicName() + " does not exist");
+        }
+        if (!call.verb().isReadOnly() && !Feature.SUBSCRIPTION_VERBS.isAt(journal.level())) {
+            throw RequestRefused.invalid(ClusterLevel.required("this command on a subscription", ClusterLevel.L9));
+        }
+        return NamedSubscriptions.find(state, topic, address);
+    }
+
     ListSource<Destination> list(AdminCall call) {
         boolean queues = isOfQueues(call.verb());
         Consumer<Consumer<Destination>> listed = action -> forEachCandidate(call, each -> {
-            boolean hidden = each.name().isOutbox() && each.waitingCount() == 0;
+            boolean hidden = each.name().isInbox() || (each.name().isOutbox() && each.waitingCount() == 0);
             if (!hidden && each.isQueue() == queues) {
                 action.accept(each);
             }

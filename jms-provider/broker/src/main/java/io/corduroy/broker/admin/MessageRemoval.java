@@ -14,18 +14,20 @@ import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.log.RecordBatch;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.destination.Origin;
+import io.corduroy.protocol.destination.SubscriptionAddress;
 import io.corduroy.protocol.value.LaneRange;
 import io.corduroy.selector.Selector;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Removes a queue's available messages, oldest first, a few per step. Messages of the transient log come last, because
+ * Removes the available messages of a queue or subscription, oldest first, a few per step. Messages of the transient log come last, because
  * the two logs have no common order.
  */
 final class MessageRemoval implements IncrementalTasks.SteppedTask, Dispatcher.ReadWaiter {
@@ -40,6 +42,7 @@ final class MessageRemoval implements IncrementalTasks.SteppedTask, Dispatcher.R
     private final IncrementalTasks chores;
     private final Removal removal;
     private final Outcome outcome;
+    private final BooleanSupplier hold;
     private final long[] next = new long[LaneRange.LANES];
     private final long[] ends = new long[LaneRange.LANES];
     private final SelectorProgress evaluation = new SelectorProgress();
@@ -83,6 +86,7 @@ final class MessageRemoval implements IncrementalTasks.SteppedTask, Dispatcher.R
         this.chores = chores;
         this.removal = removal;
         this.outcome = outcome;
+        this.hold = dispatcher.replayWaits.holdOf(subscription);
         for (int lane = 0; lane < LaneRange.LANES; lane++) {
             LaneProgress progress = subscription.lane(lane);
             ends[lane] = progress == null ? 0 : progress.lane().nextSequence(); // excludes later messages
@@ -138,7 +142,7 @@ final class MessageRemoval implements IncrementalTasks.SteppedTask, Dispatcher.R
 
     @Override
     public boolean step() {
-        if (dispatcher.replayWaits.defer(subscription, this::onReadEnded) || (room != null && room.defers(this))) {
+        if (dispatcher.replayWaits.defer(hold, this::onReadEnded) || (room != null && room.defers(this))) {
             return false;
         }
         @Nullable RangeBuilder[] taken = new RangeBuilder[LaneRange.LANES];
@@ -273,7 +277,20 @@ final class MessageRemoval implements IncrementalTasks.SteppedTask, Dispatcher.R
             return verdict;
         }
         chores.budget.charge(view.headerBytes());
-        return origins.test(origin.isElsewhere() ? origin : statedOrigin(message)) ? Verdict.MATCH : Verdict.NO_MATCH;
+        return origins.test(returnAddress(origin.isElsewhere() ? origin : statedOrigin(message), view))
+                ? Verdict.MATCH
+                : Verdict.NO_MATCH;
+    }
+
+    /** A message keeps the property that names its subscription if an application sends it elsewhere, so the topic has to fit. */
+    private static Origin returnAddress(Origin origin, SelectorView message) {
+        return message.value(SubscriptionAddress.PROPERTY) instanceof String text
+                        && text.length() <= DestinationName.MAX_NAME_LENGTH
+                ? SubscriptionAddress.parse(text)
+                        .filter(address -> address.covers(origin.destination()))
+                        .map(address -> new Origin(address.toString(), ""))
+                        .orElse(origin)
+                : origin;
     }
 
     /** A dead letter that was migrated or imported has not moved here, and names its origin in a property. */

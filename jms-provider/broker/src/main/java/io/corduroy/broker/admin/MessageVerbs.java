@@ -17,13 +17,14 @@ import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.admin.AdminArgument;
 import io.corduroy.protocol.destination.Origin;
+import io.corduroy.protocol.destination.SubscriptionAddress;
 import io.corduroy.protocol.value.ErrorCode;
 import io.corduroy.protocol.value.LaneRange;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Purges, moves and retries the messages of a queue on one partition. */
+/** Purges, moves and retries the messages of a queue or durable subscription on one partition. */
 final class MessageVerbs {
     private final PartitionContext context;
     private final int partition;
@@ -66,7 +67,7 @@ final class MessageVerbs {
     IncrementalTasks.SteppedTask move(AdminCall call) throws RequestRefused {
         return call.request().flag(AdminArgument.DELAYED_ONLY)
                 ? changeDelayed(call, DelayedChange.Action.MOVE)
-                : move(call, AdminArgument.FROM, AdminArgument.TO, true);
+                : move(call, AdminArgument.TO, true);
     }
 
     /** The delayed messages that a request removes beside the available ones; empty if it leaves them. */
@@ -76,7 +77,7 @@ final class MessageVerbs {
                 || call.request().count(AdminArgument.LIMIT).isPresent()) {
             return Optional.empty();
         }
-        Destination queue = destinations.destination(call, AdminArgument.NAME);
+        Destination queue = destinations.source(call).destination();
         return state.replays().obstacleToDeleting(queue).isPresent()
                 ? Optional.empty()
                 : Optional.of(state.delayed().endsOf(queue));
@@ -89,7 +90,7 @@ final class MessageVerbs {
             return available;
         }
         DelayedRemoval.Order order = new DelayedRemoval.Order(
-                destinations.destination(call, AdminArgument.NAME),
+                destinations.source(call),
                 ends.get(),
                 DelayedChange.Action.DELETE,
                 Optional.empty(),
@@ -103,7 +104,8 @@ final class MessageVerbs {
             throw RequestRefused.invalid("\"delayed\" and \"available-only\" exclude each other");
         }
         boolean moves = action == DelayedChange.Action.MOVE;
-        Destination queue = destinations.destination(call, moves ? AdminArgument.FROM : AdminArgument.NAME);
+        Subscription from = destinations.source(call);
+        Destination queue = from.destination();
         Optional<String> obstacle = action == DelayedChange.Action.DELIVER
                 ? Optional.empty()
                 : state.replays().obstacleToDeleting(queue);
@@ -111,7 +113,7 @@ final class MessageVerbs {
             throw new RequestRefused(ErrorCode.IN_USE, queue.name() + " has " + obstacle.get());
         }
         Optional<DestinationName> to = moves ? Optional.of(targetOf(call, queue, AdminArgument.TO)) : Optional.empty();
-        Optional<MoveRoom> room = to.map(local -> roomAt(call, AdminArgument.TO, local));
+        Optional<MoveRoom> room = to.flatMap(local -> roomAt(call, AdminArgument.TO, local));
         MessageRemoval.Outcome outcome =
                 to.isPresent() ? respondWhenForwarded(call, to.get(), room) : count -> respondAffected(call, count);
         DelayedRemoval removal = new DelayedRemoval(
@@ -120,7 +122,7 @@ final class MessageVerbs {
                 parts,
                 chores,
                 call,
-                new DelayedRemoval.Order(queue, state.delayed().endsOf(queue), action, to, outcome));
+                new DelayedRemoval.Order(from, state.delayed().endsOf(queue), action, to, outcome));
         return room.map(removal::within).orElse(removal);
     }
 
@@ -130,13 +132,15 @@ final class MessageVerbs {
      * @param withinLimits as for a move
      */
     MessageRemoval retry(AdminCall call, boolean withinLimits) throws RequestRefused {
-        if (state.replays().isFork(destinations.destination(call, AdminArgument.NAME))) {
+        if (state.replays().isFork(destinations.source(call).destination())) {
             throw RequestRefused.invalid(
                     "a fork holds copies, so a retry would duplicate messages; use \"corduroy message move\"");
         }
         Optional<String> only = call.request()
                 .text(AdminArgument.ONLY_TO)
-                .map(name -> Origin.textOf(new DestinationName(DestinationName.Kind.QUEUE, name)));
+                .map(name -> SubscriptionAddress.parse(name)
+                        .map(String::valueOf)
+                        .orElseGet(() -> Origin.textOf(new DestinationName(DestinationName.Kind.QUEUE, name))));
         Predicate<Origin> wanted =
                 origin -> only.map(origin.destination()::equals).orElse(true);
         if (call.request().flag(AdminArgument.DRY_RUN)) {
@@ -151,18 +155,11 @@ final class MessageVerbs {
         if (only.isEmpty()) {
             throw RequestRefused.invalid("a retry on one partition requires dry-run or only-to");
         }
-        return move(call, AdminArgument.NAME, AdminArgument.ONLY_TO, withinLimits)
-                .restrictTo(wanted);
+        return move(call, AdminArgument.ONLY_TO, withinLimits).restrictTo(wanted);
     }
 
     MessageRemoval purge(AdminCall call, MessageRemoval.Outcome outcome) throws RequestRefused {
-        return purge(
-                call,
-                destinations
-                        .destination(call, AdminArgument.NAME)
-                        .subscriptions()
-                        .get(0),
-                outcome);
+        return purge(call, destinations.source(call), outcome);
     }
 
     MessageRemoval purge(AdminCall call, Subscription from, MessageRemoval.Outcome outcome) throws RequestRefused {
@@ -183,6 +180,9 @@ final class MessageVerbs {
     }
 
     private DestinationName targetOf(AdminCall call, Destination from, AdminArgument goal) throws RequestRefused {
+        if (call.request().subscriptionIn(goal).isPresent()) {
+            return inboxOrOutbox(call, from);
+        }
         DestinationName target =
                 new DestinationName(DestinationName.Kind.QUEUE, call.request().required(goal));
         if (target.isOutbox()) {
@@ -195,10 +195,26 @@ final class MessageVerbs {
         return to;
     }
 
-    private MoveRoom roomAt(AdminCall call, AdminArgument goal, DestinationName local) {
+    /** The administration service has found the inbox of the target subscription, and has created it. */
+    private DestinationName inboxOrOutbox(AdminCall call, Destination from) throws RequestRefused {
+        DestinationName inbox =
+                new DestinationName(DestinationName.Kind.QUEUE, call.address().inbox());
+        if (!call.link().isInternal() || !inbox.isInbox() || !outboxes.canForward()) {
+            throw RequestRefused.invalid("a move to a subscription must be sent to partition 0");
+        }
+        if (placement.isHere(inbox) && state.destination(inbox) == null) {
+            throw new RequestRefused(ErrorCode.SUBSCRIPTION_UNKNOWN, "the target subscription was deleted");
+        }
+        return outboxes.localQueueFor(from, inbox);
+    }
+
+    /** Empty for a subscription, which takes moved messages beyond its limits. */
+    private Optional<MoveRoom> roomAt(AdminCall call, AdminArgument goal, DestinationName local) {
         DestinationName target =
                 new DestinationName(DestinationName.Kind.QUEUE, call.request().required(goal));
-        return new MoveRoom(context, parts, chores, target, local);
+        return call.request().subscriptionIn(goal).isPresent()
+                ? Optional.empty()
+                : Optional.of(new MoveRoom(context, parts, chores, target, local));
     }
 
     private MessageRemoval.Outcome respondWhenForwarded(AdminCall call, DestinationName to, Optional<MoveRoom> room) {
@@ -214,11 +230,11 @@ final class MessageVerbs {
     }
 
     /** @param withinLimits false for a step of an atomic operation, which is used only for a target without limits */
-    MessageRemoval move(AdminCall call, AdminArgument source, AdminArgument goal, boolean withinLimits)
-            throws RequestRefused {
-        Destination from = destinations.destination(call, source);
+    MessageRemoval move(AdminCall call, AdminArgument goal, boolean withinLimits) throws RequestRefused {
+        Subscription source = destinations.source(call);
+        Destination from = source.destination();
         DestinationName to = targetOf(call, from, goal);
-        if (dispatcher.of(from.subscriptions().get(0)).isWithholding()) {
+        if (dispatcher.of(source).isWithholding()) {
             throw new RequestRefused(
                     ErrorCode.IN_USE,
                     from.name()
@@ -226,12 +242,13 @@ final class MessageVerbs {
         }
 
         // The messages of a stray queue partition are in their queue already.
-        Optional<MoveRoom> room =
-                withinLimits && !from.name().name().equals(call.request().required(goal))
-                        ? Optional.of(roomAt(call, goal, to))
-                        : Optional.empty();
-        MessageRemoval removal = removal(
-                call, from.subscriptions().get(0), respondWhenForwarded(call, to, room), new MessageRemoval.Removal() {
+        Optional<MoveRoom> room = withinLimits
+                        && !(from.isQueue()
+                                && from.name().name().equals(call.request().required(goal)))
+                ? roomAt(call, goal, to)
+                : Optional.empty();
+        MessageRemoval removal =
+                removal(call, source, respondWhenForwarded(call, to, room), new MessageRemoval.Removal() {
                     @Override
                     public void remove(Subscription subscription, List<LaneRange> ranges) {
                         outboxes.move(MoveReason.COMMAND, subscription, ranges, List.of(), to);

@@ -2,6 +2,7 @@ package io.corduroy.broker.admin;
 
 import io.corduroy.protocol.admin.AdminColumn;
 import io.corduroy.protocol.destination.Origin;
+import io.corduroy.protocol.destination.SubscriptionAddress;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,17 +23,22 @@ final class OriginCounts {
         }
     }
 
-    /** A row per origin, oldest first. Only a row without a detail names a queue that messages can return to. */
+    /** A row per origin, oldest first. Only a row without a detail names a queue or subscription that messages can return to. */
     List<Map<String, String>> rows() {
         String queuePrefix = "queue://";
         List<Map<String, String>> rows = new ArrayList<>();
         counts.forEach((origin, count) -> {
             if (origin.startsWith(queuePrefix)) {
                 rows.add(row(origin.substring(queuePrefix.length()), count, ""));
+            } else if (origin.startsWith(SubscriptionAddress.PREFIX)) {
+                rows.add(row(origin, count, ""));
             } else if (origin.isEmpty()) {
                 rows.add(row("", count, "sent directly to this queue, or the original destination was deleted"));
             } else {
-                rows.add(row(origin, count, "publishing again would duplicate them for the other subscriptions"));
+                rows.add(row(
+                        origin,
+                        count,
+                        "they name no durable subscription; to choose one, use \"corduroy message move\""));
             }
         });
         if (overflow > 0) {

@@ -99,7 +99,7 @@ record StepVerbs(
 
     private MessageRemoval removal(AdminCall call) throws RequestRefused {
         return switch (call.verb()) {
-            case MESSAGE_MOVE -> messages.move(call, AdminArgument.FROM, AdminArgument.TO, false);
+            case MESSAGE_MOVE -> messages.move(call, AdminArgument.TO, false);
             case MESSAGE_RETRY -> messages.retry(call, false);
             default -> messages.purge(call, count -> messages.respondAffected(call, count));
         };

@@ -3,20 +3,26 @@ package io.corduroy.broker.admin;
 import io.corduroy.broker.attachment.RequestRefused;
 import io.corduroy.broker.delivery.DeliveryPort;
 import io.corduroy.broker.delivery.Dispatcher;
+import io.corduroy.broker.destination.DestinationPlacement;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.journal.PartitionContext;
 import io.corduroy.broker.lane.LaneProgress;
+import io.corduroy.broker.record.ClusterLevel;
+import io.corduroy.broker.record.Feature;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.destination.Destination;
+import io.corduroy.broker.state.destination.Inboxes;
 import io.corduroy.broker.state.destination.Subscription;
 import io.corduroy.broker.stream.StreamSelectors;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.admin.AdminArgument;
 import io.corduroy.protocol.admin.AdminColumn;
 import io.corduroy.protocol.admin.AdminRequest;
+import io.corduroy.protocol.destination.QueueLayout;
 import io.corduroy.protocol.destination.SubscriptionSpec;
 import io.corduroy.protocol.frame.Row;
 import io.corduroy.protocol.routing.Binding;
+import io.corduroy.protocol.routing.TopicPattern;
 import io.corduroy.protocol.value.ErrorCode;
 import io.corduroy.protocol.value.LaneRange;
 import java.util.ArrayList;
@@ -35,10 +41,12 @@ final class SubscriptionVerbs {
     private final AdminTables tables;
     private final DestinationVerbs destinations;
     private final IncrementalTasks chores;
+    private final DestinationPlacement placement;
 
     SubscriptionVerbs(
             PartitionContext context, DestinationParts parts, DestinationVerbs destinations, IncrementalTasks chores) {
         this.chores = chores;
+        this.placement = parts.placement();
         this.state = context.state();
         this.journal = context.journal();
         this.dispatcher = parts.dispatcher();
@@ -223,14 +231,16 @@ final class SubscriptionVerbs {
         Destination topic = destinations.destination(call, AdminArgument.TOPIC);
         SubscriptionSpec spec = spec(call);
         Subscription found = state.subscription(spec, topic.name().queuePartition());
-        if (found == null || found.destination() != topic || found.spec().kind() != spec.kind()) {
+        boolean anyKind =
+                call.verb() == AdminVerb.SUBSCRIPTION_STAT && !spec.kind().isShared();
+        if (found == null || found.destination() != topic || (found.spec().kind() != spec.kind() && !anyKind)) {
             String hint = found == null || found.destination() != topic
                     ? ""
                     : spec.kind().isShared() ? "; it is unshared: omit --shared" : "; it is shared: add --shared";
             throw new RequestRefused(
                     ErrorCode.SUBSCRIPTION_UNKNOWN,
-                    topic.name() + " has no " + (spec.kind().isShared() ? "shared" : "unshared")
-                            + " durable subscription \"" + spec.name() + "\" of client \"" + spec.clientId() + '"'
+                    topic.name() + " has no " + (anyKind ? "" : spec.kind().isShared() ? "shared " : "unshared ")
+                            + "durable subscription \"" + spec.name() + "\" of client \"" + spec.clientId() + '"'
                             + hint);
         }
         return found;
@@ -259,8 +269,43 @@ final class SubscriptionVerbs {
                         List.of(found),
                         port,
                         dispatcher,
-                        oldest -> call.respond(
-                                List.of(tables.subscription(call.verb(), found, oldest, journal.wallClockMs()))))
+                        oldest -> call.respond(List.of(withInbox(
+                                found, tables.subscription(call.verb(), found, oldest, journal.wallClockMs())))))
                 .find();
+    }
+
+    /** A wildcard subscription takes its messages on the partition where its topics are gathered, which keeps them in order. */
+    private Row withInbox(Subscription subscription, Row row) {
+        Optional<String> obstacle = Feature.SUBSCRIPTION_VERBS.isAt(journal.level())
+                ? Inboxes.obstacleTo(subscription)
+                : Optional.of(ClusterLevel.required("a delivery to it", ClusterLevel.L9));
+        boolean here = !TopicPattern.isWildcardTopic(subscription.destination().name())
+                || placement.partition() == QueueLayout.GATHERING_PARTITION;
+        return obstacle.isPresent() || !here
+                ? row.set(AdminColumn.DETAIL, obstacle.orElse(""))
+                : row.set(
+                        AdminColumn.INBOX, placement.inboxOf(subscription.id()).name());
+    }
+
+    /** Changes the settings of a subscription, which its inbox stores. */
+    void alterInbox(AdminCall call, Map<String, String> changes) throws RequestRefused {
+        Subscription subscription = destinations.source(call);
+        if (subscription.inbox() == null) {
+            journal.creator.createInbox(placement.inboxOf(subscription.id()));
+        }
+        journal.whenApplied(() -> {
+            Destination inbox = subscription.inbox();
+            if (inbox == null || subscription.isDeleted()) {
+                call.fail(ErrorCode.SUBSCRIPTION_UNKNOWN, "the subscription was deleted");
+                return;
+            }
+            journal.append(journal.write.destinationAltered(inbox.id(), changes));
+            journal.whenApplied(() -> {
+                if (!subscription.isDeleted()) {
+                    dispatcher.of(subscription).signal();
+                }
+                call.link().done(call.requestId());
+            });
+        });
     }
 }

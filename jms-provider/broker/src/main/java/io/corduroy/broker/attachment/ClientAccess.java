@@ -6,6 +6,8 @@ import io.corduroy.broker.access.Permissions;
 import io.corduroy.broker.access.Right;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.destination.Destination;
+import io.corduroy.broker.state.destination.Inboxes;
+import io.corduroy.broker.state.destination.Subscription;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.value.ClientInstanceId;
 import java.util.Arrays;
@@ -84,7 +86,8 @@ public final class ClientAccess {
         if (user.has(Right.ADMIN) || (sendable != null && sendable[slot] == destination.id()) || owns(destination)) {
             return Optional.empty();
         }
-        Optional<String> denial = user.denial(Right.SEND, destination.name());
+        DestinationName name = destination.name();
+        Optional<String> denial = name.isInbox() ? inboxDenial(state, name) : user.denial(Right.SEND, name);
         if (denial.isPresent()) {
             auditDenial("Send", denial.get(), nowMs);
             return denial;
@@ -95,6 +98,17 @@ public final class ClientAccess {
         }
         sendable[slot] = destination.id();
         return denial;
+    }
+
+    /** A delivery to one subscription needs the manage right on its topic. */
+    public Optional<String> inboxDenial(PartitionState state, DestinationName inbox) {
+        Subscription recipient = state.subscription(Inboxes.subscriptionIdIn(inbox));
+        Permissions user = permissions(state);
+        // Anyone can guess the name of an inbox, so the denial does not name the topic.
+        return recipient != null
+                        && user.has(Right.MANAGE, recipient.destination().name())
+                ? Optional.empty()
+                : user.deny("the subscription does not exist, or the manage right on its topic is required");
     }
 
     public void auditDenial(String operation, String reason, long nowMs) {

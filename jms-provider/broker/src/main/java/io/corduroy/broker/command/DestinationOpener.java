@@ -9,8 +9,11 @@ import io.corduroy.broker.destination.TopicGathering;
 import io.corduroy.broker.destination.TopicMoves;
 import io.corduroy.broker.destination.WildcardTopics;
 import io.corduroy.broker.journal.PartitionContext;
+import io.corduroy.broker.record.Feature;
 import io.corduroy.broker.record.IdleSettings;
 import io.corduroy.broker.state.destination.Destination;
+import io.corduroy.broker.state.destination.Inboxes;
+import io.corduroy.broker.state.destination.Subscription;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.destination.DestinationSettings;
 import io.corduroy.protocol.frame.ClientFrame;
@@ -122,9 +125,29 @@ public record DestinationOpener(
         return taken;
     }
 
+    /** The server also needs the inbox of a deleted subscription, to empty the outboxes that lead there. */
+    private void createInbox(AttachedClient client, ClientFrame.OpenDestination command) {
+        DestinationName name = command.destination();
+        long id = Inboxes.subscriptionIdIn(name);
+        Subscription recipient = context.state().subscription(id);
+        boolean wanted = recipient == null
+                ? client.instance.isInternal()
+                : !recipient.destination().isQueue();
+        if (command.create()
+                && wanted
+                && name.equals(placement.inboxOf(id))
+                && Feature.SUBSCRIPTION_VERBS.isAt(context.journal().level())) {
+            context.journal().creator.createInbox(name);
+        }
+    }
+
     private void create(AttachedClient client, ClientFrame.OpenDestination command, Map<String, String> settings)
             throws InvalidArgumentException {
         DestinationName name = command.destination();
+        if (name.isInbox()) {
+            createInbox(client, command);
+            return;
+        }
         if (name.isOutbox()) {
             throw new InvalidArgumentException(OutboxMover.RESERVED);
         }

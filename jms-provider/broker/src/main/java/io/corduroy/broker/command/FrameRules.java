@@ -160,6 +160,9 @@ public final class FrameRules {
         if (TopicPattern.isWildcardTopic(name)) {
             return user(client).denial(Right.CONSUME, name);
         }
+        if (name.isInbox()) {
+            return client.access.inboxDenial(state, name);
+        }
         Destination existing = state.destination(name);
         if (existing != null) {
             return client.access.owns(existing)

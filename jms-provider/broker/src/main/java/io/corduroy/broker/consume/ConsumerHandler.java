@@ -4,6 +4,7 @@ import io.corduroy.broker.access.AuditLog;
 import io.corduroy.broker.access.BindingRules;
 import io.corduroy.broker.access.Right;
 import io.corduroy.broker.attachment.AttachedClient;
+import io.corduroy.broker.attachment.NamedSubscriptions;
 import io.corduroy.broker.attachment.RequestRefused;
 import io.corduroy.broker.delivery.BrowseOrder;
 import io.corduroy.broker.delivery.Consumer;
@@ -82,7 +83,11 @@ public final class ConsumerHandler {
         SubscriptionSpec spec = command.subscription();
         boolean ofQueue = destination.isQueue();
         boolean browses = command.mode() == OpenConsumer.Mode.BROWSE_RETAINED
-                || (command.mode() == OpenConsumer.Mode.BROWSE && ofQueue);
+                || (command.mode() == OpenConsumer.Mode.BROWSE
+                        && (ofQueue
+                                || new ConsumerOptions(command.redelivery())
+                                        .browsedSubscription()
+                                        .isPresent()));
         if (browses && command.credit() >= 0) {
             browse(client, command, destination);
             return;
@@ -301,16 +306,20 @@ public final class ConsumerHandler {
     private void browse(AttachedClient client, OpenConsumer command, Destination destination)
             throws RequestRefused, InvalidArgumentException {
         Selector selector = parse(command.selector(), destination);
-        Subscription shown = command.mode() == OpenConsumer.Mode.BROWSE
-                ? destination.subscriptions().get(0)
-                : null;
         ConsumerOptions options = new ConsumerOptions(command.redelivery());
+        Subscription shown = null;
+        if (command.mode() == OpenConsumer.Mode.BROWSE) {
+            shown = destination.isQueue()
+                    ? destination.subscriptions().get(0)
+                    : NamedSubscriptions.find(
+                            state, destination, options.browsedSubscription().orElseThrow());
+        }
         if (options.browsesDelayed() && shown == null) {
             throw RequestRefused.invalid(
-                    "delayed messages can be browsed only in a queue, and not together with retained ones");
+                    "delayed messages can be browsed only in a queue or subscription, and not together with retained ones");
         }
-        BrowseOrder order = options.browsesDelayed()
-                ? new DelayedOrder(state.delayed(), destination, options.browsedMessage())
+        BrowseOrder order = options.browsesDelayed() && shown != null
+                ? new DelayedOrder(state.delayed(), shown, options.browsedMessage())
                 : BrowseOrder.of(options, destination, shown);
         long byteLimit = options.byteLimit();
         Consumer before = client.consumers.remove(command.consumerId());

@@ -155,7 +155,7 @@ public final class BodyChunkReader implements Dispatcher.Turn, Dispatcher.ReadWa
         }
         Browser browser = consumer.browser();
         if (browser != null && browser.order() instanceof DelayedOrder order) {
-            DelayedScan.Found delayed = order.messages.find(destination, lane, sequence);
+            DelayedScan.Found delayed = order.messages.find(order.subscription, lane, sequence);
             return delayed == null
                     ? null
                     : dispatcher.port.largeMessages(lane).at(delayed.position(), delayed.recordIndex());

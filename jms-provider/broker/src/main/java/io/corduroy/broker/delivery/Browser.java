@@ -12,10 +12,11 @@ import io.corduroy.log.RecordBatch;
 import io.corduroy.protocol.destination.Origin;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.value.ErrorCode;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends messages to a consumer without consuming them, in a {@link BrowseOrder}. It shows either a queue's messages
+ * Sends messages to a consumer without consuming them, in a {@link BrowseOrder}. It shows either the messages of a queue or durable subscription
  * that existed at the start and are still available (on request, or held by a consumer), or all messages that a destination stores, including retained
  * ones.
  */
@@ -28,6 +29,7 @@ public final class Browser implements Dispatcher.Turn, Dispatcher.ReadWaiter {
 
     private final Consumer consumer;
     private final BrowseOrder order;
+    private final BooleanSupplier hold;
     private final MessageRecord message;
     private final SelectorView view;
     private boolean ended;
@@ -48,6 +50,7 @@ public final class Browser implements Dispatcher.Turn, Dispatcher.ReadWaiter {
         this.subscription = subscription;
         this.consumer = consumer;
         this.order = order;
+        this.hold = subscription == null ? () -> false : dispatcher.replayWaits.holdOf(subscription);
     }
 
     public Destination destination() {
@@ -80,17 +83,17 @@ public final class Browser implements Dispatcher.Turn, Dispatcher.ReadWaiter {
         if (consumer.isClosed()) {
             return;
         }
-        if (destination.isDeleted()) {
+        if (destination.isDeleted() || (subscription != null && subscription.isDeleted())) {
             consumer.link()
                     .send(new ServerFrame.ConsumerClosed(
                             dispatcher.port.partition(),
                             consumer.id(),
                             ErrorCode.DESTINATION_UNKNOWN,
-                            destination.name() + " was deleted"));
+                            (destination.isDeleted() ? destination.name() : "the subscription") + " was deleted"));
             close();
             return;
         }
-        if (subscription != null && dispatcher.replayWaits.defer(subscription, this::onReadEnded)) {
+        if (dispatcher.replayWaits.defer(hold, this::onReadEnded)) {
             reading = true;
             return;
         }

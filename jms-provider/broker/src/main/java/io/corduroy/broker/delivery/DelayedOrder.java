@@ -1,26 +1,26 @@
 package io.corduroy.broker.delivery;
 
 import io.corduroy.broker.state.DelayedMessages;
-import io.corduroy.broker.state.destination.Destination;
+import io.corduroy.broker.state.destination.Subscription;
 import io.corduroy.broker.state.message.DelayedScan;
 import io.corduroy.protocol.value.LaneRange;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A queue's delayed messages in the order of a {@link DelayedScan}, or one of them. */
+/** The delayed messages of a queue or subscription in the order of a {@link DelayedScan}, or one of them. */
 public final class DelayedOrder implements BrowseOrder {
     final DelayedMessages messages;
-    private final Destination queue;
+    final Subscription subscription;
     private final DelayedScan scan;
     private final Optional<LaneRange> only;
     private boolean passedOnly;
     private DelayedScan.@Nullable Found candidate;
 
-    public DelayedOrder(DelayedMessages messages, Destination queue, Optional<LaneRange> only) {
+    public DelayedOrder(DelayedMessages messages, Subscription subscription, Optional<LaneRange> only) {
         this.messages = messages;
-        this.queue = queue;
-        this.scan = messages.scan(queue, messages.endsOf(queue));
+        this.subscription = subscription;
+        this.scan = messages.scan(subscription, messages.endsOf(subscription.destination()));
         this.only = only;
     }
 
@@ -31,7 +31,7 @@ public final class DelayedOrder implements BrowseOrder {
         } else {
             candidate = passedOnly
                     ? null
-                    : messages.find(queue, only.get().lane(), only.get().firstSequence());
+                    : messages.find(subscription, only.get().lane(), only.get().firstSequence());
         }
         if (candidate != null) {
             return candidate.number();

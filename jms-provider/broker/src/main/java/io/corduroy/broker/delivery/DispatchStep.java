@@ -360,7 +360,7 @@ final class DispatchStep {
     private @Nullable Step select(
             Consumer consumer, LaneProgress progress, int lane, long sequence, long group, Origin origin) {
         Verdict verdict = subscription.hasUnfiltered()
-                ? test(subscription.selector(), consumer, lane, sequence, origin)
+                ? test(subscription.selectorOf(progress.lane(), sequence), consumer, lane, sequence, origin)
                 : Verdict.MATCH;
         if (verdict == Verdict.NO_MATCH) {
             dispatcher.port.discard(subscription, lane, sequence);

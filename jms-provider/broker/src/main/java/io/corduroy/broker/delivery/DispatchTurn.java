@@ -103,7 +103,7 @@ final class DispatchTurn {
         if (pauses > 0) {
             return;
         }
-        if (subscription.destination().settings().paused()) {
+        if (subscription.isPaused()) {
             consumers.all().forEach(each -> each.completeDrains(dispatcher.port.partition()));
             return;
         }
@@ -228,7 +228,7 @@ final class DispatchTurn {
         if (queued
                 || reading
                 || pauses > 0
-                || subscription.destination().settings().paused()
+                || subscription.isPaused()
                 || !consumers.turns.sleeps(consumer)
                 || isStandby(consumer)
                 || !consumer.canTake()) {

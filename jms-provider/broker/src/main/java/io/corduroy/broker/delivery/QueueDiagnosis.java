@@ -1,6 +1,7 @@
 package io.corduroy.broker.delivery;
 
 import io.corduroy.broker.lane.LaneProgress;
+import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.broker.state.destination.Subscription;
 import io.corduroy.protocol.value.LaneRange;
 import io.corduroy.protocol.value.LaneRangeSet;
@@ -9,7 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.LongPredicate;
 
-/** Explains from the dispatch state why a queue's messages are not consumed. It reads no message. */
+/** Explains from the dispatch state why the messages of a queue or subscription are not consumed. It reads no message. */
 public final class QueueDiagnosis {
     /** The consumers that have held messages longest are named; the rest are summed. */
     private static final int MAX_NAMED = 10;
@@ -48,8 +49,8 @@ public final class QueueDiagnosis {
             taken += progress == null ? 0 : progress.takenCount();
         }
         long ready = queue.depth() - taken;
-        if (queue.destination().settings().paused()) {
-            findings.add(new Finding("paused", ready, "The queue is paused; run \"corduroy queue resume\"."));
+        if (queue.isPaused()) {
+            findings.add(new Finding("paused", ready, remedyOfPause(queue)));
         } else {
             explainReady(ready);
         }
@@ -61,10 +62,20 @@ public final class QueueDiagnosis {
                 taken - backingOff[0] - delivery.consumers().heldCount(),
                 "Their acknowledgment is not committed yet; see \"corduroy transaction list\".");
         add("delayed", backingOff[0], "They wait for their redelivery delay.");
-        add("delayed", queue.destination().scheduledCount(), "They wait for their delivery time.");
+        Destination scheduled = queue.scheduledIn();
+        add("delayed", scheduled == null ? 0 : scheduled.scheduledCount(), "They wait for their delivery time.");
         return findings.isEmpty()
                 ? List.of(new Finding("empty", 0, "There are no messages. Uncommitted sends are not counted."))
                 : findings;
+    }
+
+    private static String remedyOfPause(Subscription subscription) {
+        Destination destination = subscription.destination();
+        if (!destination.isQueue() && destination.settings().paused()) {
+            return "The topic is paused; run \"corduroy topic alter\" with --paused false.";
+        }
+        return "The " + (destination.isQueue() ? "queue" : "subscription")
+                + " is paused; run \"corduroy queue resume\".";
     }
 
     private void explainReady(long ready) {

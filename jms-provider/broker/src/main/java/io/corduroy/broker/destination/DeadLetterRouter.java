@@ -1,11 +1,13 @@
 package io.corduroy.broker.destination;
 
 import io.corduroy.broker.journal.Journal;
+import io.corduroy.broker.record.Feature;
 import io.corduroy.broker.record.MoveReason;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.broker.state.destination.Subscription;
 import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.destination.SubscriptionAddress;
 import io.corduroy.protocol.value.LaneRange;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,6 +55,15 @@ public final class DeadLetterRouter {
 
     /** Without a forwarder a message cannot leave its partition, so NAME.n stands in for a queue elsewhere. */
     private DestinationName localQueue(Subscription from, String named) {
+        Destination source = from.destination();
+        if (outboxes.canForward()
+                && !source.isQueue()
+                && from.isDurable()
+                && !from.feedsQueue()
+                && Feature.SUBSCRIPTION_VERBS.isAt(journal.level())) {
+            return outboxes.openFrom(SubscriptionAddress.of(source.name(), from.spec()), queue(named))
+                    .orElseGet(() -> outboxes.localQueueFor(source, queue(named)));
+        }
         if (outboxes.canForward() && needsOwnOrigin(from.destination())) {
             return outboxes.openFrom(from.destination().name(), queue(named));
         }

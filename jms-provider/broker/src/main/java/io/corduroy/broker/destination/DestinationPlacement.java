@@ -72,6 +72,11 @@ public final class DestinationPlacement {
         return isHere(wanted) ? wanted : numberedQueueHere(name);
     }
 
+    /** The name of the inbox of a subscription on this partition. */
+    public DestinationName inboxOf(long subscription) {
+        return numberedQueueHere(DestinationName.INBOX_PREFIX + subscription);
+    }
+
     /** The first of NAME.1, NAME.2 … that is placed on this partition. */
     DestinationName numberedQueueHere(String name) {
         String base = name.substring(0, Math.min(name.length(), DestinationName.MAX_NAME_LENGTH - SUFFIX_LENGTH));

@@ -16,6 +16,7 @@ import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.destination.DestinationSetting;
 import io.corduroy.protocol.destination.PartitionSet;
 import io.corduroy.protocol.destination.QueueLayout;
+import io.corduroy.protocol.destination.SubscriptionAddress;
 import io.corduroy.protocol.value.LaneRange;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
@@ -127,6 +128,16 @@ public final class OutboxMover implements LeaderTask {
                 outboxOf(new DestinationName(target.kind(), pair)),
                 target,
                 Map.of(DestinationSetting.EXPIRY_QUEUE.key(), source.name()));
+    }
+
+    /**
+     * An outbox whose messages reach the target with the address of a subscription. Empty if the address is too long for the
+     * {@code expiry-queue} setting, which stores it.
+     */
+    Optional<DestinationName> openFrom(SubscriptionAddress source, DestinationName target) {
+        return Optional.of(DestinationName.OUTBOX_PREFIX + source)
+                .filter(stored -> stored.length() <= DestinationName.MAX_NAME_LENGTH)
+                .map(stored -> openFrom(new DestinationName(DestinationName.Kind.QUEUE, stored), target));
     }
 
     /** The outbox that leads to a gathered topic's entry on the other partition. */
@@ -273,7 +284,9 @@ public final class OutboxMover implements LeaderTask {
             if (each.unappliedMoves == 0) {
                 active.remove(name);
             }
-        } else if (running < state.tuning().get(Threshold.MAX_RUNNING_OUTBOXES) && journal.nowMs() >= each.retryAtMs) {
+        } else if (!name.isInbox()
+                && running < state.tuning().get(Threshold.MAX_RUNNING_OUTBOXES)
+                && journal.nowMs() >= each.retryAtMs) {
             if (hasUndecidedTransfer(outbox)) {
                 onFailed(name, each, "an earlier transfer is still in doubt");
             } else {
@@ -288,7 +301,9 @@ public final class OutboxMover implements LeaderTask {
         active.remove(outbox.name());
         active.put(outbox.name(), each); // the other outboxes come first next time
         DestinationName target = OriginResolver.targetOfOutbox(outbox);
-        shell.forwarder().orElseThrow().forward(outbox.name(), target, failure -> {
+        String source =
+                OriginResolver.subscriptionOfOutbox(outbox).map(String::valueOf).orElse("");
+        shell.forwarder().orElseThrow().forward(outbox.name(), target, source, failure -> {
             each.running = false;
             running--;
             failure.ifPresentOrElse(why -> onFailed(outbox.name(), each, why), () -> each.reportAtMs = Long.MAX_VALUE);
@@ -340,7 +355,7 @@ public final class OutboxMover implements LeaderTask {
         nextScanMs = journal.nowMs() + SCAN_MS;
         List<Destination> orphans = new ArrayList<>();
         state.destinations().forEach(each -> {
-            if (RelayOutbox.isOrphan(each, placement, state)) {
+            if (RelayOutbox.isOrphan(each, placement, state) || (each.name().isInbox() && each.recipient() == null)) {
                 journal.append(journal.write.destinationDeleted(each.id()));
             } else if (each.name().isOutbox() && !isEmpty(each)) {
                 activate(each.name());
@@ -373,6 +388,11 @@ public final class OutboxMover implements LeaderTask {
 
     /** Whether this is the idle outbox of a source that has been deleted. */
     private boolean isOrphan(Destination outbox) {
+        Optional<SubscriptionAddress> subscription = OriginResolver.subscriptionOfOutbox(outbox);
+        if (subscription.isPresent()) {
+            return !isInUse(outbox.name())
+                    && state.subscriptionsNamed(subscription.get().spec()).isEmpty();
+        }
         return OriginResolver.sourceOfOutbox(outbox)
                 .filter(source -> !isInUse(outbox.name())
                         && IntStream.range(

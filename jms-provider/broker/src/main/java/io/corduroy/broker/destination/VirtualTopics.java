@@ -23,6 +23,7 @@ import java.util.function.ToLongBiFunction;
  * Moves the messages of each {@linkplain Subscription#boundQueue binding} to its queue: by reference within the partition, otherwise
  * through an outbox. Messages wait in the binding until the move is committed, so a new leader simply continues. A topic's
  * {@linkplain Destination#relay relay} and the subscriptions on its home are emptied in the same way; see {@link RelayMigration}.
+ * So is the {@linkplain Subscription#inbox inbox} of a subscription.
  */
 public final class VirtualTopics implements LeaderTask {
     private static final int SCAN_MS = 10_000;
@@ -88,7 +89,8 @@ public final class VirtualTopics implements LeaderTask {
         while (!due.isEmpty() && moved < atMost) {
             Subscription binding = due.iterator().next();
             due.remove(binding);
-            int count = binding.isDeleted() || binding.destination().isDeleted() ? 0 : moveSome(binding);
+            boolean isOrphan = binding.destination().name().isInbox() && !binding.feedsQueue();
+            int count = binding.isDeleted() || binding.destination().isDeleted() || isOrphan ? 0 : moveSome(binding);
             if (count == state.tuning().get(Threshold.MESSAGES_PER_MOVE)) {
                 due.add(binding);
             }
@@ -134,12 +136,7 @@ public final class VirtualTopics implements LeaderTask {
         if (count > 0) {
             MessageLoad moved =
                     new MessageLoad(count, bytesBefore - binding.untaken().bytes());
-            DestinationName local = binding.isRelay()
-                    ? outboxes.openForRelay(binding.destination())
-                    : queue == null
-                            ? outboxes.openBacklogOf(binding)
-                            : outboxes.localQueueFor(binding.destination(), queue);
-            outboxes.move(MoveReason.COMMAND, binding, durable.build(), volatiles.build(), local);
+            outboxes.move(MoveReason.COMMAND, binding, durable.build(), volatiles.build(), localTargetOf(binding));
 
             journal.requestFlush();
             if (queue != null) {
@@ -147,5 +144,17 @@ public final class VirtualTopics implements LeaderTask {
             }
         }
         return count;
+    }
+
+    private DestinationName localTargetOf(Subscription binding) {
+        Destination source = binding.destination();
+        DestinationName queue = binding.boundQueue();
+        if (source.name().isInbox()) {
+            return source.name();
+        }
+        if (binding.isRelay()) {
+            return outboxes.openForRelay(source);
+        }
+        return queue == null ? outboxes.openBacklogOf(binding) : outboxes.localQueueFor(source, queue);
     }
 }

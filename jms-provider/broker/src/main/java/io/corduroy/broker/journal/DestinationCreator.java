@@ -3,6 +3,8 @@ package io.corduroy.broker.journal;
 import io.corduroy.broker.port.PartitionEffects;
 import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.broker.state.PartitionState;
+import io.corduroy.broker.state.destination.Inboxes;
+import io.corduroy.broker.state.destination.Subscription;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.destination.DestinationSetting;
 import io.corduroy.protocol.destination.DestinationSettings;
@@ -11,6 +13,7 @@ import io.corduroy.protocol.routing.TopicPattern;
 import io.corduroy.protocol.value.InvalidArgumentException;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** Appends the record that creates a destination, with the settings and the layout that the destination gets. */
 public final class DestinationCreator {
@@ -37,6 +40,16 @@ public final class DestinationCreator {
         } else {
             journal.append(journal.write.destinationCreated(name, 0, recorded));
         }
+    }
+
+    /** Creates an inbox. Its {@code dead-letter-queue} setting names the topic, as that of any outbox names its target. */
+    public void createInbox(DestinationName name) {
+        Subscription recipient = state.subscription(Inboxes.subscriptionIdIn(name));
+        Map<String, String> settings = new TreeMap<>();
+        settings.put(
+                DestinationSetting.DEAD_LETTER_QUEUE.key(),
+                recipient == null ? "" : recipient.destination().name().name());
+        journal.append(journal.write.destinationCreated(name, 0, settings));
     }
 
     private void createPlaced(DestinationName name, long owner, Map<String, String> recorded) {

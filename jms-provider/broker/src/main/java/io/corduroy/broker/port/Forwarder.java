@@ -14,8 +14,13 @@ import java.util.function.Consumer;
  * {@code PartitionShell} runs it on the partition's thread and never within the call.
  */
 public interface Forwarder {
-    /** Moves messages from an outbox to its target in transactions. May stop before the outbox is empty. */
-    void forward(DestinationName outbox, DestinationName target, Consumer<Optional<String>> whenEnded);
+    /**
+     * Moves messages from an outbox to its target in transactions. May stop before the outbox is empty.
+     *
+     * @param subscription the address that each message gets as its {@code JMS_OriginalSubscription}; empty for none
+     */
+    void forward(
+            DestinationName outbox, DestinationName target, String subscription, Consumer<Optional<String>> whenEnded);
 
     /** If a queue no longer extends to the partition, moves its messages from there to its current partitions. */
     void checkQueuePartition(DestinationName queue, int partition, Consumer<Optional<String>> whenEnded);

@@ -10,9 +10,12 @@ import java.util.Optional;
  * A {@link RecordType#DELAYED_CHANGED} record. Applying it skips each message that is no longer delayed in the queue or has been
  * relocated.
  *
+ * @param queue or the topic of the subscription
  * @param target present only for a move
+ * @param subscription a topic's durable subscription; 0 for a queue
  */
-public record DelayedChange(int queue, Action action, Optional<DestinationName> target, List<Entry> entries) {
+public record DelayedChange(
+        int queue, Action action, Optional<DestinationName> target, List<Entry> entries, int subscription) {
     private static final int MAX_ENTRY_BYTES = 1 + 2 * Varints.MAX_BYTES;
 
     /** What happens to the messages. The ordinal is stored. */
@@ -58,6 +61,9 @@ public record DelayedChange(int queue, Action action, Optional<DestinationName> 
             Varints.putZigzag(out, each.item - last.item);
             last = each;
         }
+        if (subscription != 0) {
+            Varints.put(out, subscription);
+        }
         return out.flip();
     }
 
@@ -78,6 +84,6 @@ public record DelayedChange(int queue, Action action, Optional<DestinationName> 
                     RecordFields.lane(in), last.dueMs + Varints.getZigzag(in), last.item + Varints.getZigzag(in));
             entries.add(last);
         }
-        return new DelayedChange(queue, action, target, entries);
+        return new DelayedChange(queue, action, target, entries, in.hasRemaining() ? Varints.getInt(in) : 0);
     }
 }

@@ -47,7 +47,9 @@ public enum Feature {
     /** Earlier epochs and the names of deleted destinations in a checkpoint. */
     LOG_HISTORY(9),
     /** Selecting by the message ID that Artemis' client shows. */
-    CORE_MESSAGE_IDS(9);
+    CORE_MESSAGE_IDS(9),
+    /** Pausing a subscription, delivering to it alone, changing its delayed messages, and naming it in dead letters. */
+    SUBSCRIPTION_VERBS(9);
 
     private final int since;
 

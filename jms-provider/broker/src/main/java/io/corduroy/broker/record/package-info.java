@@ -28,6 +28,7 @@
  * 16 RELEASED              subscription:v  dueTime:v (0 at once)  ranges  [releaser:8 (level 3; a hash of the session)]
  * 17 DUE                   time:v  atMost:v
  * 18 MOVED                 reason:v (0 command, 1 delivery limit, 2 expired, 3 overflow)  subscription:v  kind:v  name:s  ranges
+ *                          (from level 9, a move from an inbox to itself delivers to its subscription; see Inboxes)
  * 19 REMOVED               subscription:v  reason:v  ranges
  * 20 TRANSACTION_BEGUN     transaction:v  client:v  session:v  number:v
  * 21 TRANSACTION_PREPARED  transaction:v  coordinator:v (0 this partition)  others:v { partition:v } (if it coordinates)
@@ -60,6 +61,7 @@
  * 43 EPOCH_ENDING          - (the leader shuts down or transfers leadership)
  * 44 REDELIVERY_MARK_RAISED subscription:v  lane:v  sequence:v (messages below it may have been delivered; level 9)
  * 50 DELAYED_CHANGED       queue:v  action:v  [kind:v name:s]  count:v  { lane:v  dueDelta:z  itemDelta:z } (level 6; see DelayedChange)
+ *                          [subscription:v (level 9; then "queue" is its topic)]
  * 51 SELECTOR_CHANGED      subscription:v  selector:s (level 7)
  * 52 HEADER_COPIED         address:v  baseTimestamp:z  a MESSAGE record without the message's body (level 8)
  * 60 ACCESS_POLICY         version:v  text:s (replaces the whole policy)

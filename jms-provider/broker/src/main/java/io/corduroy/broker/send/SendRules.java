@@ -5,11 +5,14 @@ import io.corduroy.broker.destination.DestinationPlacement;
 import io.corduroy.broker.destination.WildcardTopics;
 import io.corduroy.broker.record.MessageRecord;
 import io.corduroy.broker.state.destination.Destination;
+import io.corduroy.broker.state.destination.Inboxes;
+import io.corduroy.broker.state.destination.Subscription;
 import io.corduroy.protocol.frame.ClientFrame.Send;
 import io.corduroy.protocol.message.EncodedMessage;
 import io.corduroy.protocol.message.MessageKey;
 import io.corduroy.protocol.routing.TopicPattern;
 import io.corduroy.protocol.value.ErrorCode;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The rules for a producer's send, beyond those of {@link SendChecks}. */
@@ -53,7 +56,16 @@ record SendRules(DestinationPlacement placement, LargeSends large) {
             return new SendRefusal(
                     ErrorCode.DESTINATION_UNKNOWN, destination.name() + " has a new partition count; send again");
         }
-        if (destination.name().isOutbox() || (kind.isFromOutbox() && !client.instance.isInternal())) {
+        if (destination.name().isInbox() && !kind.isFromOutbox()) {
+            Subscription recipient = destination.recipient();
+            return (recipient == null ? Optional.of("it was deleted") : Inboxes.obstacleTo(recipient))
+                    .map(why ->
+                            new SendRefusal(ErrorCode.INVALID_ARGUMENT, "the subscription takes no messages: " + why))
+                    .orElse(null);
+        }
+        if (kind.isFromOutbox()
+                ? !client.instance.isInternal()
+                : destination.name().isOutbox()) {
             return new SendRefusal(ErrorCode.NOT_AUTHORIZED, "only the server can forward messages or fill an outbox");
         }
         if (TopicPattern.isWildcardTopic(destination.name())) {

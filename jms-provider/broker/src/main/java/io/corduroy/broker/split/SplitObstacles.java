@@ -2,7 +2,9 @@ package io.corduroy.broker.split;
 
 import io.corduroy.broker.state.OriginResolver;
 import io.corduroy.broker.state.PartitionState;
+import io.corduroy.broker.state.destination.Subscription;
 import io.corduroy.broker.state.kafka.JoinedProducer;
+import io.corduroy.protocol.destination.SubscriptionAddress;
 import io.corduroy.protocol.value.BranchId;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -56,7 +58,11 @@ final class SplitObstacles {
                 .forEach(each -> found.add(
                         each.subscription().destination().name() + " is being rewound or forked" + LET_FINISH));
         state.destinations().forEach(each -> {
-            if (each.name().isOutbox() && each.waitingCount() > 0) {
+            Subscription recipient = each.recipient();
+            if (recipient != null && (each.settings().paused() || each.delayedCount() > 0)) {
+                found.add(SubscriptionAddress.of(recipient.destination().name(), recipient.spec())
+                        + " is paused or has delayed messages of its own; resume it, and deliver or move them");
+            } else if (each.name().isOutbox() && each.waitingCount() > 0) {
                 found.add("messages are being forwarded to " + OriginResolver.targetOfOutbox(each) + LET_FINISH);
             } else if (state.replays().awaitsDelayed(each)) {
                 found.add(each.name() + " is a fork that awaits delayed messages of its source; let the server"

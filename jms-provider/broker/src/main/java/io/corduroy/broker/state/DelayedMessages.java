@@ -24,7 +24,7 @@ import java.util.TreeMap;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the delayed messages of queues, and applies an operator's changes to them. */
+/** Finds the delayed messages of queues and durable subscriptions, and applies an operator's changes to them. */
 public final class DelayedMessages {
     private final PartitionState state;
 
@@ -56,23 +56,22 @@ public final class DelayedMessages {
         return ScheduleCursor.ofAny(state.schedules.of(false), -1L);
     }
 
-    public DelayedScan scan(Destination queue, DelayedScan.Ends ends) {
+    public DelayedScan scan(Subscription subscription, DelayedScan.Ends ends) {
+        Destination queue = Objects.requireNonNullElse(subscription.scheduledIn(), subscription.destination());
         return new DelayedScan(
-                queue,
-                queue.subscriptions().get(0),
+                subscription,
                 ends,
                 new ScheduleCursor(state.schedules.of(false), queue.id()),
                 new ScheduleCursor(state.schedules.of(true), queue.id()));
     }
 
     /** The message with a {@linkplain DelayedScan.Found#number number}; null if the queue has none. */
-    public DelayedScan.@Nullable Found find(Destination queue, int lane, long number) {
+    public DelayedScan.@Nullable Found find(Subscription subscription, int lane, long number) {
         long item = number / 2;
-        if (queue.isDeleted() || number < 0) {
+        if (subscription.isDeleted() || number < 0) {
             return null;
         }
         if (number % 2 == 0) {
-            Subscription subscription = queue.subscriptions().get(0);
             LaneProgress progress = subscription.lane(lane);
             return progress == null
                             || item >= progress.lane().nextSequence()
@@ -81,7 +80,8 @@ public final class DelayedMessages {
                     : DelayedScan.Found.of(subscription, lane, item);
         }
         DelayedMessage message = state.schedules.of(LaneStore.isTransient(lane)).firstBetween(item, item + 1);
-        return message == null || message.destination() != queue.id() || message.lane() != lane
+        Destination queue = subscription.scheduledIn();
+        return message == null || queue == null || message.destination() != queue.id() || message.lane() != lane
                 ? null
                 : DelayedScan.Found.of(message);
     }
@@ -118,11 +118,13 @@ public final class DelayedMessages {
         Destination queue = state.destination(change.queue());
         Destination target =
                 change.target().isPresent() ? state.destination(change.target().get()) : queue;
-        if (queue == null || target == null) {
+        Subscription subscription = queue == null
+                ? null
+                : change.subscription() == 0 ? queue.subscriptions().get(0) : state.subscription(change.subscription());
+        if (subscription == null || target == null) {
             return 0;
         }
         int count = 0;
-        Subscription subscription = queue.subscriptions().get(0);
         Map<Long, List<Long>> addressesByDueMs = new TreeMap<>();
         for (DelayedChange.Entry each : change.entries()) {
             if (!each.isRedelivery()) {
@@ -135,11 +137,15 @@ public final class DelayedMessages {
                 count++;
             }
         }
+        Destination scheduled = subscription.scheduledIn();
+        if (scheduled == null) {
+            return count;
+        }
         for (Map.Entry<Long, List<Long>> group : addressesByDueMs.entrySet()) {
             for (DelayedMessage each :
-                    state.schedules.of(transientLog).removeAt(queue.id(), group.getKey(), group.getValue())) {
-                state.schedules.onRemoved(queue, each);
-                changeScheduled(change.action(), queue, each, target);
+                    state.schedules.of(transientLog).removeAt(scheduled.id(), group.getKey(), group.getValue())) {
+                state.schedules.onRemoved(scheduled, each);
+                changeScheduled(change.action(), scheduled, each, target);
                 state.schedules.releaseRecord(each);
                 count++;
             }
@@ -175,7 +181,7 @@ public final class DelayedMessages {
         if (from.hasHadGroups() && !transientLog) {
             target.onGroup();
         }
-        if (target.name().isOutbox()) {
+        if (target.name().isOutbox() && !target.name().isInbox()) {
             state.lanes.enqueuer.enqueue(target, message);
             Objects.requireNonNull(target.laneIfPresent(message.lane()))
                     .setMoveReasonOfLast(OriginResolver.STILL_DELAYED);

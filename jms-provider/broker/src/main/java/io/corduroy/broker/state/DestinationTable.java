@@ -13,6 +13,7 @@ import io.corduroy.broker.record.Varints;
 import io.corduroy.broker.state.client.ClientState;
 import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.broker.state.destination.DestinationCounters;
+import io.corduroy.broker.state.destination.Inboxes;
 import io.corduroy.broker.state.destination.RelayDirection;
 import io.corduroy.broker.state.destination.Subscription;
 import io.corduroy.broker.state.destination.UnfilteredWatcher;
@@ -61,6 +62,7 @@ final class DestinationTable {
     private int nextTransientSubscription = -1;
     final NumberMap<Destination> all = new NumberMap<>();
     final NumberMap<Subscription> subscriptions = new NumberMap<>();
+    private final Inboxes inboxes = new Inboxes(subscriptions);
     /** The {@link MovableTopics} by ID. */
     final NavigableMap<Integer, Destination> movable = new TreeMap<>();
     /** Those that have either idle time, by ID. */
@@ -200,6 +202,7 @@ final class DestinationTable {
         }
         retention.onCreated(destination);
         lanes.routes.onCreated(destination);
+        inboxes.onCreated(destination);
         destination.traffic().contributeTo(traffic);
         destination.onUsed(lanes.uses);
         indexIdleTime(destination);
@@ -283,6 +286,7 @@ final class DestinationTable {
         retention.onDeleted(destination);
         schedules.drop(destination);
         lanes.routes.onDeleted(destination);
+        inboxes.onDeleted(destination);
         lanes.uncounted.remove(destination);
         duplicates.onDeleted(destination);
         for (Subscription each : List.copyOf(destination.subscriptions())) {
@@ -335,6 +339,7 @@ final class DestinationTable {
         subscription.onUsed(lanes.uses);
         subscriptions.put(subscription.id(), subscription);
         subscription.destination().add(subscription);
+        inboxes.onCreated(subscription);
         if (subscription.isRelay()) {
             lanes.routes.relays.add(subscription);
         }
@@ -386,6 +391,7 @@ final class DestinationTable {
         freeName(subscription);
         lanes.releaseAll(subscription);
         lanes.routes.onDeleted(subscription);
+        inboxes.onDeleted(subscription);
         subscription.destination().remove(subscription);
         subscription.markDeleted();
     }

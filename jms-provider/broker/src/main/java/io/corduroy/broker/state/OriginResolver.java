@@ -6,11 +6,15 @@ import io.corduroy.broker.record.MessageRecord;
 import io.corduroy.broker.record.MoveReason;
 import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.broker.state.destination.RelayDirection;
+import io.corduroy.broker.state.selector.SelectorView;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.destination.Origin;
+import io.corduroy.protocol.destination.SubscriptionAddress;
 import io.corduroy.protocol.routing.TopicPattern;
 import io.corduroy.protocol.stream.Streams;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Derives the origin of a moved message from the destination in its record and the move reason in the lane. A message
@@ -19,6 +23,9 @@ import java.util.Optional;
 public final class OriginResolver {
     /** How the lane of an outbox stores {@link MessageRecord#STILL_DELAYED}. No {@link MoveReason} is stored as this number. */
     static final int STILL_DELAYED = 127;
+
+    private static final String TOPIC = "topic://";
+    private static final Pattern STATED_TOPIC = Pattern.compile(TOPIC + ".{1," + DestinationName.MAX_NAME_LENGTH + "}");
 
     private final PartitionState state;
 
@@ -61,29 +68,69 @@ public final class OriginResolver {
                     reasonOf(moveReason),
                     message.origin().identity());
         }
+        Optional<DestinationName> topic = subscriptionOfOutbox(destination)
+                .map(SubscriptionAddress::topicName)
+                .filter(name -> !TopicPattern.isWildcardTopic(name));
+        if (topic.isPresent()) {
+            return new Origin(
+                    Origin.textOf(topic.get()),
+                    reasonOf(moveReason),
+                    message.origin().identity());
+        }
         if (message.origin().isElsewhere()) {
             return ofForwarded(destination, moveReason, message.origin());
         }
         if (message.destination() == destination.id()) {
             return message.origin();
         }
-        DestinationName sentTo = state.split().nameOf(message.destination());
-        if (sentTo == null) {
-            sentTo = state.deletedSources().nameOf(message.destination());
+        DestinationName sentTo = sentTo(message);
+        if (TopicPattern.isWildcardTopic(destination.name())) {
+            return ofWildcard(sentTo == null ? "" : Origin.textOf(sentTo), message.origin());
         }
-        if (destination.name().equals(sentTo)) { // it was deleted and created again
+        if (destination.name().equals(sentTo)) { // it came through an inbox, or was deleted and created again
             return message.origin();
         }
         return new Origin(
                 sentTo == null ? "" : Origin.textOf(sentTo),
-                TopicPattern.isWildcardTopic(destination.name()) ? Origin.WILDCARD : reasonOf(moveReason),
+                reasonOf(moveReason),
                 message.origin().identity());
+    }
+
+    /** A message that was sent to an inbox counts as sent to the topic. For a wildcard, it can name its own topic in a property. */
+    private @Nullable DestinationName sentTo(MessageRecord message) {
+        DestinationName name = state.split().nameOf(message.destination());
+        if (name == null || !name.isInbox()) {
+            return name == null ? state.deletedSources().nameOf(message.destination()) : name;
+        }
+        Destination inbox = state.destination(message.destination());
+        DestinationName topic = inbox == null ? null : targetOfOutbox(inbox);
+        if (topic == null || !TopicPattern.isWildcardTopic(topic)) {
+            return topic;
+        }
+        return new SelectorView().of(message, 0).value(Origin.DESTINATION_PROPERTY) instanceof String stated
+                        && STATED_TOPIC.matcher(stated).matches()
+                ? new DestinationName(DestinationName.Kind.TOPIC, stated.substring(TOPIC.length()))
+                : null;
+    }
+
+    /** A wildcard subscriber sees the topic of a message, or the pattern if it was moved there from a queue. */
+    private static Origin ofWildcard(String sentTo, Origin recorded) {
+        return new Origin(sentTo.startsWith(TOPIC) ? sentTo : "", Origin.WILDCARD, recorded.identity());
+    }
+
+    /** The subscription whose dead letters an outbox holds. Its {@code expiry-queue} setting names it, behind the reserved prefix. */
+    public static Optional<SubscriptionAddress> subscriptionOfOutbox(Destination destination) {
+        String source = destination.settings().expiryQueue();
+        return source.startsWith(DestinationName.OUTBOX_PREFIX)
+                        && destination.name().isOutbox()
+                ? SubscriptionAddress.parse(source.substring(DestinationName.OUTBOX_PREFIX.length()))
+                : Optional.empty();
     }
 
     /** The queue that all messages of an outbox count as coming from; its {@code expiry-queue} setting names it. */
     public static Optional<DestinationName> sourceOfOutbox(Destination destination) {
         String source = destination.settings().expiryQueue();
-        return source.isEmpty() || !destination.name().isOutbox()
+        return source.isEmpty() || !destination.name().isOutbox() || source.startsWith(DestinationName.OUTBOX_PREFIX)
                 ? Optional.empty()
                 : Optional.of(new DestinationName(DestinationName.Kind.QUEUE, source));
     }
@@ -91,7 +138,9 @@ public final class OriginResolver {
     /** Where an outbox is forwarded to. */
     public static DestinationName targetOfOutbox(Destination outbox) {
         return new DestinationName(
-                RelayDirection.isOutbox(outbox.name()) ? DestinationName.Kind.TOPIC : DestinationName.Kind.QUEUE,
+                RelayDirection.isOutbox(outbox.name()) || outbox.name().isInbox()
+                        ? DestinationName.Kind.TOPIC
+                        : DestinationName.Kind.QUEUE,
                 outbox.settings().deadLetterQueue());
     }
 
@@ -104,7 +153,7 @@ public final class OriginResolver {
 
     private static Origin ofForwarded(Destination destination, int laterReason, Origin recorded) {
         if (TopicPattern.isWildcardTopic(destination.name())) {
-            return new Origin(recorded.destination(), Origin.WILDCARD, recorded.identity());
+            return ofWildcard(recorded.destination(), recorded);
         }
         if (recorded.destination().equals(Origin.textOf(destination.name()))) {
             return new Origin("", "", recorded.identity());

@@ -20,6 +20,8 @@ import io.corduroy.protocol.value.LaneRange;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 
 /**
  * Applies a subscription's selector to the messages that entered it unread, because their records were not at hand or
@@ -123,6 +125,19 @@ public final class SelectorSweep implements Dispatcher.ReadWaiter {
         return span == null ? Long.MAX_VALUE : span.next;
     }
 
+    /** A test of whether any message that the subscription has now has yet to be looked at. */
+    public BooleanSupplier pendingFor(Subscription subscription) {
+        if (unsweptCount(subscription) == 0) {
+            return () -> false;
+        }
+        long[] ends = new long[LaneRange.LANES];
+        for (int lane = 0; lane < ends.length; lane++) {
+            LaneProgress progress = subscription.lane(lane);
+            ends[lane] = progress == null ? 0 : progress.lane().nextSequence();
+        }
+        return () -> IntStream.range(0, ends.length).anyMatch(lane -> sweptBelow(subscription, lane) < ends[lane]);
+    }
+
     /** At most how many of a subscription's messages have yet to be looked at. */
     public long unsweptCount(Subscription subscription) {
         if (!begun) {
@@ -181,7 +196,7 @@ public final class SelectorSweep implements Dispatcher.ReadWaiter {
         message.read(batch.record(lane.recordIndexOf(sequence)), batch.baseTimestampMs());
         Origin origin = port.origin(subscription.destination(), lane, sequence, message);
         view.of(message, port.logId()).movedFrom(origin);
-        return span.evaluation.test(subscription.selector(), span.key.lane, sequence, view, budget);
+        return span.evaluation.test(subscription.selectorOf(lane, sequence), span.key.lane, sequence, view, budget);
     }
 
     @Override

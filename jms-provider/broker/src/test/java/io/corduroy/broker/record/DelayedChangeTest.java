@@ -31,7 +31,8 @@ class DelayedChangeTest {
                         action == DelayedChange.Action.MOVE
                                 ? Optional.of(new DestinationName(DestinationName.Kind.QUEUE, "b"))
                                 : Optional.empty(),
-                        entries);
+                        entries,
+                        fields[0].equals("DELETE") && fields[1].endsWith("2a") ? 42 : 0);
                 ByteBuffer golden = ByteBuffer.wrap(HexFormat.of().parseHex(fields[1]));
 
                 assertThat(change.encode()).isEqualTo(golden);

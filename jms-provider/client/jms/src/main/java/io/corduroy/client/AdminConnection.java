@@ -51,4 +51,20 @@ public interface AdminConnection extends Connection {
     default Enumeration<Message> browseDelayed(Session session, Queue queue, String selector) throws JMSException {
         throw new JMSException(getClass().getName() + " cannot browse delayed messages");
     }
+
+    /**
+     * Browses the messages that wait in a durable subscription, as a {@code QueueBrowser} does for a queue. It needs the right
+     * to browse the topic.
+     *
+     * @param session an open session of this connection; closing it ends the enumeration
+     * @param subscription its address, {@code subscription:TOPIC/CLIENT_ID/NAME}
+     * @param selector a message selector, or empty for all messages
+     * @param delayed whether to browse its delayed messages instead, as {@link #browseDelayed} does
+     * @return the messages present at the time of the call
+     * @throws JMSException if the selector is invalid, the subscription does not exist, or the server is older than 0.9.0
+     */
+    default Enumeration<Message> browseSubscription(
+            Session session, String subscription, String selector, boolean delayed) throws JMSException {
+        throw new JMSException(getClass().getName() + " cannot browse subscriptions");
+    }
 }

@@ -53,7 +53,9 @@ final class BrowseCursor implements AutoCloseable {
             boolean queue = destination.kind().isQueue();
             SubscriptionSpec subscription =
                     queue ? SubscriptionSpec.OF_QUEUE : new SubscriptionSpec(Kind.UNSHARED, "", "", false);
-            Mode mode = queue && !retained ? Mode.BROWSE : Mode.BROWSE_RETAINED;
+            Mode mode = (queue || shown.browsedSubscription().isPresent()) && !retained
+                    ? Mode.BROWSE
+                    : Mode.BROWSE_RETAINED;
             return new ConsumerSpec(
                     consumerId,
                     SESSION,

@@ -6,6 +6,7 @@ import io.corduroy.http.RequestFields.Field;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.consumer.ConsumerOptions;
 import io.corduroy.protocol.destination.QueueLayout;
+import io.corduroy.protocol.destination.SubscriptionAddress;
 import io.corduroy.protocol.stream.StreamStart;
 import io.corduroy.protocol.value.ErrorCode;
 import io.corduroy.server.HttpService;
@@ -23,12 +24,14 @@ import java.util.concurrent.TimeUnit;
 /** Pages through a backlog. The browser stays open between pages, so every page costs the same. */
 final class MessageBrowsing implements AutoCloseable {
     static final List<Field> FIELDS = List.of(
-            new Field("name", "string", "Name of the queue or topic."),
+            new Field("name", "string", "Name of the queue or topic, or " + SubscriptionAddress.FORM + "."),
             new Field("kind", "string", "queue (default) or topic."),
             new Field("selector", "string", "Only messages that match this JMS selector."),
             new Field("retained", "boolean", "Include in-flight and retained messages. Always so for a topic."),
             new Field(
-                    "delayed", "boolean", "Only a queue's delayed messages, by due time within each queue partition."),
+                    "delayed",
+                    "boolean",
+                    "Only the delayed messages of a queue or subscription, by due time within each queue partition."),
             new Field("newest-first", "boolean", "Start with the newest message, whatever its priority."),
             new Field("from", "string", "Read a stream from " + StreamStart.ALLOWED + "."),
             new Field("stream-partition", "integer", "Read only this partition of a stream, counted from 0."),
@@ -53,7 +56,7 @@ final class MessageBrowsing implements AutoCloseable {
 
     Map<String, Object> page(Caller caller, Map<String, ?> body) {
         RequestFields fields = new RequestFields(body, FIELDS);
-        DestinationName destination = fields.destination();
+        DestinationName destination = fields.browsed();
         new VerbExecutor(context.node().administration())
                 .authorize(caller, "message.browse", user -> user.denial(Right.BROWSE, destination));
         String selector = fields.text("selector").orElse("");
@@ -64,7 +67,12 @@ final class MessageBrowsing implements AutoCloseable {
                 destination,
                 ForeignSelector.translated(selector),
                 fields.chooses("retained", "false", "true"),
-                optionsOf(fields));
+                fields.subscription()
+                        .map(optionsOf(fields)::withBrowsedSubscription)
+                        .orElse(optionsOf(fields)));
+        if (query.retained() && fields.subscription().isPresent()) {
+            throw ApiException.invalid("a subscription retains nothing; to see retained messages, browse its topic");
+        }
         long count = fields.number("count", 1, 100, 25);
         BrowseCursor cursor = fields.text("cursor")
                 .map(token -> take(new CursorKey(token, caller.user(), query))

@@ -10,6 +10,7 @@ import io.corduroy.http.transport.BodyStream;
 import io.corduroy.http.transport.Response;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.consumer.ConsumerOptions;
+import io.corduroy.protocol.destination.SubscriptionAddress;
 import io.corduroy.protocol.message.BodyType;
 import io.corduroy.protocol.message.EncodedMessage;
 import io.corduroy.protocol.message.MalformedMessageException;
@@ -35,7 +36,7 @@ import java.util.concurrent.TimeUnit;
 /** Streams the whole body of a browsed message. It is found by its address, so neither backlog nor size affects the memory needed. */
 final class MessageDownloads {
     static final List<Field> FIELDS = List.of(
-            new Field("name", "string", "Name of the queue or topic."),
+            new Field("name", "string", "Name of the queue or topic, or " + SubscriptionAddress.FORM + "."),
             new Field("kind", "string", "queue (default) or topic."),
             new Field("id", "string", "From the message's row in a browse response."),
             new Field("address", "string", "From the same row."));
@@ -57,7 +58,7 @@ final class MessageDownloads {
 
     Response start(Caller caller, Map<String, ?> body) {
         RequestFields fields = new RequestFields(body, FIELDS);
-        DestinationName destination = fields.destination();
+        DestinationName destination = fields.browsed();
         new VerbExecutor(context.node().administration())
                 .authorize(caller, "message.download", user -> user.denial(Right.BROWSE, destination));
         String id = fields.text("id").orElse("");
@@ -66,7 +67,9 @@ final class MessageDownloads {
                 .flatMap(MessageAddress::parse)
                 .orElseThrow(() ->
                         ApiException.invalid("\"id\" and \"address\" must be those of a row from message/browse"));
-        ConsumerOptions options = ConsumerOptions.NONE
+        ConsumerOptions options = fields.subscription()
+                .map(ConsumerOptions.NONE::withBrowsedSubscription)
+                .orElse(ConsumerOptions.NONE)
                 .withBrowsedPartition(address.queuePartition())
                 .withBrowsedMessage(address.lane() + ":" + address.sequence());
         BlockingClient client = context.clients().get();

@@ -1,6 +1,7 @@
 package io.corduroy.http;
 
 import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.destination.SubscriptionAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -58,6 +59,19 @@ final class RequestFields {
             throw ApiException.invalid("\"" + name + "\" must be a JSON object");
         }
         return Map.of();
+    }
+
+    /** The subscription that "name" stands for in place of a queue. */
+    Optional<SubscriptionAddress> subscription() {
+        return chooses("kind", "queue", "topic")
+                ? Optional.empty()
+                : text("name").flatMap(SubscriptionAddress::parse);
+    }
+
+    /** What to browse: the destination, or the topic of the subscription. */
+    DestinationName browsed() {
+        DestinationName named = destination();
+        return subscription().map(SubscriptionAddress::topicName).orElse(named);
     }
 
     DestinationName destination() {

@@ -78,7 +78,7 @@ record VerbExecutor(AdminService service) {
                 Json.object("total", rows.size(), "rows", stat == null ? page : withDetails(caller, stat, page));
         if (mayLeaveDelayed(verb)
                 && arguments.size() == VerbSpec.of(verb).required().size()) {
-            delayedIn(caller, new AdminRequest(verb, arguments).destination())
+            delayedIn(caller, new AdminRequest(verb, arguments).stat())
                     .ifPresent(count -> result.put(DELAYED_LEFT, count));
         }
         return result;
@@ -95,9 +95,9 @@ record VerbExecutor(AdminService service) {
         return verb == AdminVerb.MESSAGE_PURGE || verb == AdminVerb.MESSAGE_MOVE;
     }
 
-    private Optional<Long> delayedIn(Caller caller, DestinationName queue) {
+    private Optional<Long> delayedIn(Caller caller, AdminRequest stat) {
         try {
-            return rows(caller, AdminVerb.QUEUE_STAT, Map.of("name", queue.name())).stream()
+            return rows(caller, stat.verb(), stat.arguments()).stream()
                     .map(row -> Long.valueOf(row.getOrDefault(AdminColumn.DELAYED.key(), "0")))
                     .filter(count -> count > 0)
                     .findFirst();

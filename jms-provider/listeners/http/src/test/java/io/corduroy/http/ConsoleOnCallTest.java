@@ -76,6 +76,18 @@ class ConsoleOnCallTest {
     }
 
     @Test
+    void aSubscriptionHasTheMessagePanelsOfAQueue() throws IOException {
+        node.ok("topic/create", "name", "prices");
+        node.ok("subscription/create", "topic", "prices", "subscription", "in/voices", "client-id", "billing");
+        node.ok("message/send", "kind", "topic", "name", "prices", "text", "first price");
+
+        browser.open(node, "topic?name=prices").sees("in/voices").press("Messages");
+        browser.sees("subscription:prices/billing/in%2Fvoices", "first price", "No consumer");
+        browser.press("Pause", "Pause").sees("The subscription is paused");
+        browser.press("Purge", "confirm", "Purge").sees("Purged 1 message.", "No messages to show.");
+    }
+
+    @Test
     void chartsOpenWithTheHistory() throws IOException {
         browser.open(node, "queues").sees("All queues").script("""
                 const rows = Array.from({length: 360}, (_, i) =>

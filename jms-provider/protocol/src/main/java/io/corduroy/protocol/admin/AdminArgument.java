@@ -1,6 +1,7 @@
 package io.corduroy.protocol.admin;
 
 import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.destination.SubscriptionAddress;
 import io.corduroy.protocol.value.BranchId;
 import io.corduroy.protocol.value.InvalidArgumentException;
 import io.corduroy.protocol.value.MessageAddress;
@@ -28,8 +29,8 @@ public enum AdminArgument {
             Type.MESSAGES,
             "Only these messages: their addresses, as shown by \"message peek\", separated by commas."),
     LIMIT("limit", Type.COUNT, "Maximum number of rows or messages."),
-    FROM("from", Type.DESTINATION, "Source queue."),
-    TO("to", Type.DESTINATION, "Target queue; messages are appended to it."),
+    FROM("from", Type.DESTINATION, "Source queue, or " + SubscriptionAddress.FORM + "."),
+    TO("to", Type.DESTINATION, "Target queue or subscription; messages are appended to it."),
     BRANCH(
             "branch",
             Type.BRANCH,
@@ -72,7 +73,7 @@ public enum AdminArgument {
             "at",
             Type.TEXT,
             "Also show the offset of this position: earliest, latest, or a time such as 2026-03-01T08:00:00Z."),
-    ONLY_TO("only-to", Type.DESTINATION, "Only messages that were originally sent to this queue."),
+    ONLY_TO("only-to", Type.DESTINATION, "Only messages that came from this queue or subscription."),
     REWIND_TO("to", Type.POINT, "Required: " + ReplayPoint.FORMS + "."),
     REWIND_PARTITION("stream-partition", Type.RESTRICTION, "Only this partition of the stream, counted from 0."),
     FORK_NAME("new", Type.DESTINATION, "Name of the queue to create."),

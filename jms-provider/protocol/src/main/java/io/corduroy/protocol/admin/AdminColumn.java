@@ -178,7 +178,7 @@ public enum AdminColumn {
             "Streams that the group subscribes to or has offsets for, or that the Kafka transaction writes to."),
     COMMITTED_OFFSET("committed-offset", NUMBER, "Offset that the group has committed; empty if there is none."),
     DETAIL("detail", TEXT, ANY_TEXT, "Explanation in words."),
-    TARGET("target", TEXT, "Destination that the messages were originally sent to."),
+    TARGET("target", TEXT, "Queue, subscription or topic that the messages came from."),
     SKIPPED("skipped", NUMBER, SUM, "Messages that cannot be moved or replayed, and stay where they are."),
     TIME("time", TEXT, "Time of the event, or from which messages are replayed, in UTC."),
     EVENT("event", TEXT, "What happened to the message; without a time, its present state or \"unknown\"."),
@@ -240,7 +240,12 @@ public enum AdminColumn {
     STORED_VALUE("stored-value", TEXT, "The value that the destination had."),
     CONFIGURED_VALUE("configured-value", TEXT, "The value that the present rules and defaults give."),
     SOURCE("source", TEXT, "Where the stored value came from: earlier configuration, command or unknown."),
-    CHANGE("change", TEXT, "changed, would-change, kept, or failed.");
+    CHANGE("change", TEXT, "changed, would-change, kept, or failed."),
+    INBOX(
+            "inbox",
+            TEXT,
+            ANY_TEXT,
+            "The internal queue through which messages reach only this subscription; empty if none can, for the reason in detail.");
 
     /** Begins the {@link #DETAIL} of a move or retry that has left messages behind because its target has no room. */
     public static final String STOPPED = "stopped: ";
@@ -404,7 +409,10 @@ public enum AdminColumn {
                 CONSUMERS,
                 NO_LOCAL,
                 IDLE_MS,
-                LAST_USED);
+                LAST_USED,
+                PAUSED,
+                INBOX,
+                DETAIL);
         static final List<String> BINDINGS = keys(TOPIC, QUEUE, SELECTOR, MESSAGES);
         static final List<String> AFFECTED_COUNT = keys(AFFECTED);
         static final List<String> MESSAGE_MOVE = keys(AFFECTED, SKIPPED, DETAIL);

@@ -4,6 +4,7 @@ import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.destination.DestinationSetting;
 import io.corduroy.protocol.destination.QueueTemplates;
+import io.corduroy.protocol.destination.SubscriptionAddress;
 import io.corduroy.protocol.value.InvalidArgumentException;
 import io.corduroy.protocol.value.NearestName;
 import io.corduroy.protocol.value.SettingText;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -28,6 +30,9 @@ public record AdminRequest(AdminVerb verb, Map<String, String> arguments) {
      * temporary destination of that client, and nothing else.
      */
     public static final String OWN_TEMPORARY = "own-temporary";
+
+    /** An extra argument of a move or retry that the server sends to a partition: the inbox of the target subscription. */
+    public static final String INBOX = "inbox";
 
     /** Copies the map, keeping its order. */
     public AdminRequest {
@@ -54,6 +59,18 @@ public record AdminRequest(AdminVerb verb, Map<String, String> arguments) {
                     "administrative command \"" + key + "\" is not known" + NearestName.hint(key, known));
         }
         return parse(verb.get(), arguments);
+    }
+
+    /** The request for the counts of a queue, or of the subscription that the name stands for. */
+    public static AdminRequest statOf(String name) {
+        return SubscriptionAddress.parse(name)
+                .map(address -> new AdminRequest(
+                        AdminVerb.SUBSCRIPTION_STAT,
+                        new TreeMap<>(Map.of(
+                                AdminArgument.TOPIC.key(), address.topic(),
+                                AdminArgument.CLIENT_ID.key(), address.clientId(),
+                                AdminArgument.SUBSCRIPTION.key(), address.name()))))
+                .orElseGet(() -> new AdminRequest(AdminVerb.QUEUE_STAT, Map.of(AdminArgument.NAME.key(), name)));
     }
 
     /** The declaration of the verb. */
@@ -136,10 +153,31 @@ public record AdminRequest(AdminVerb verb, Map<String, String> arguments) {
         return "AdminRequest[verb=" + verb + ", arguments=" + describeArguments() + "]";
     }
 
-    /** The queue or topic that the verb acts on; the name is empty if there is no single one. */
+    /** The request for the counts of the queue, subscription or topic that the verb acts on. */
+    public AdminRequest stat() {
+        return subscription()
+                .map(address -> statOf(address.toString()))
+                .orElseGet(() -> new AdminRequest(
+                        spec().isOfOneQueue() ? AdminVerb.QUEUE_STAT : AdminVerb.TOPIC_STAT,
+                        Map.of(AdminArgument.NAME.key(), destination().name())));
+    }
+
+    /** The subscription that an argument names in place of a queue. */
+    public Optional<SubscriptionAddress> subscriptionIn(AdminArgument argument) {
+        return spec().takesSubscription() ? text(argument).flatMap(SubscriptionAddress::parse) : Optional.empty();
+    }
+
+    /** The subscription that the verb acts on in place of a queue. */
+    public Optional<SubscriptionAddress> subscription() {
+        return spec().destinationArgument().flatMap(this::subscriptionIn);
+    }
+
+    /** The queue or topic that the verb acts on, or the topic of its {@link #subscription}. The name is empty if there is no single one. */
     public DestinationName destination() {
-        return new DestinationName(
-                spec().isOfOneQueue() ? DestinationName.Kind.QUEUE : DestinationName.Kind.TOPIC,
-                spec().destinationArgument().map(this::required).orElse(""));
+        return subscription()
+                .map(SubscriptionAddress::topicName)
+                .orElseGet(() -> new DestinationName(
+                        spec().isOfOneQueue() ? DestinationName.Kind.QUEUE : DestinationName.Kind.TOPIC,
+                        spec().destinationArgument().map(this::required).orElse("")));
     }
 }

@@ -2,6 +2,7 @@ package io.corduroy.protocol.admin;
 
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.destination.QueueTemplates;
+import io.corduroy.protocol.destination.SubscriptionAddress;
 import io.corduroy.protocol.value.NearestName;
 import java.util.List;
 import java.util.Locale;
@@ -85,6 +86,9 @@ public final class DestinationSpelling {
 
     /** Warns about a text where {@code queue:NAME}, {@code topic:NAME} or {@code NAME} is expected. */
     public static Optional<String> ofDestination(String key, String text) {
+        if (text.startsWith(SubscriptionAddress.PREFIX)) {
+            return ofSubscription(key, text);
+        }
         return Parts.of(text).kind().equals("temporary") ? ofName(key, text) : warning(key, text, withKind(text));
     }
 
@@ -114,7 +118,17 @@ public final class DestinationSpelling {
                 .anyMatch(argument -> argument.isDestination()
                         || argument == AdminArgument.PATTERN
                         || argument == AdminArgument.MATCHING);
+        if (isName && VerbSpec.of(verb).takesSubscription() && text.startsWith(SubscriptionAddress.PREFIX)) {
+            return ofSubscription(key, text);
+        }
         return isName ? ofName(key, text) : ofSetting(key, text);
+    }
+
+    private static Optional<String> ofSubscription(String key, String text) {
+        return SubscriptionAddress.parse(text).isPresent()
+                ? Optional.empty()
+                : Optional.of(literal(key, text) + " as the name of a queue; a subscription is "
+                        + SubscriptionAddress.FORM + ", also if its client ID is empty");
     }
 
     private static Optional<String> ofTarget(String key, String text, String howToDiscard) {

@@ -85,6 +85,7 @@ public final class VerbSpec {
     private List<AdminArgument> required = List.of();
     private List<AdminArgument> optional = List.of();
     private boolean takesSettings;
+    private boolean takesSubscription;
     private List<String> columns = List.of();
 
     VerbSpec(Scope scope, Access access, Route route, Budget budget) {
@@ -114,6 +115,11 @@ public final class VerbSpec {
         return this;
     }
 
+    VerbSpec acceptsSubscription() {
+        takesSubscription = true;
+        return this;
+    }
+
     VerbSpec returns(List<String> columnKeys) {
         columns = columnKeys;
         return this;
@@ -132,6 +138,11 @@ public final class VerbSpec {
     /** Whether the keys of {@link DestinationSetting} are also accepted as arguments. */
     public boolean takesSettings() {
         return takesSettings;
+    }
+
+    /** Whether a {@link io.corduroy.protocol.destination.SubscriptionAddress} can stand for its queues. */
+    public boolean takesSubscription() {
+        return takesSubscription;
     }
 
     /** The columns of its rows; empty if it returns none. */

@@ -123,10 +123,12 @@ final class VerbTable {
                         .returns(Columns.QUEUE_LIST);
             case QUEUE_STAT ->
                 new VerbSpec(ONE_QUEUE, DESCRIBE, STEPS, CHARGED).requires(NAME).returns(Columns.QUEUE_STAT);
-            case QUEUE_PAUSE, QUEUE_RESUME -> new VerbSpec(ONE_QUEUE, MANAGE, STEPS, FREE).requires(NAME);
+            case QUEUE_PAUSE, QUEUE_RESUME ->
+                new VerbSpec(ONE_QUEUE, MANAGE, STEPS, FREE).requires(NAME).acceptsSubscription();
             case QUEUE_DIAGNOSE ->
                 new VerbSpec(ONE_QUEUE, MANAGE_OR_MONITOR, EACH_QUEUE_PARTITION, FREE)
                         .requires(NAME)
+                        .acceptsSubscription()
                         .returns(Columns.QUEUE_DIAGNOSE);
             case QUEUE_REWIND ->
                 new VerbSpec(ONE_QUEUE, MANAGE, STEPS, CHARGED)
@@ -226,16 +228,19 @@ final class VerbTable {
                 new VerbSpec(ONE_QUEUE, MANAGE, STEPS, CHARGED)
                         .requires(NAME)
                         .accepts(SELECTOR, MESSAGES, LIMIT, DELAYED_ONLY, AVAILABLE_ONLY)
+                        .acceptsSubscription()
                         .returns(Columns.AFFECTED_COUNT);
             case MESSAGE_MOVE ->
                 new VerbSpec(ONE_QUEUE, MANAGE_AND_FILL, STEPS, CHARGED)
                         .requires(FROM, TO)
                         .accepts(SELECTOR, MESSAGES, LIMIT, DELAYED_ONLY)
+                        .acceptsSubscription()
                         .returns(Columns.MESSAGE_MOVE);
             case MESSAGE_RETRY ->
                 new VerbSpec(ONE_QUEUE, MANAGE_AND_FILL, STEPS, CHARGED)
                         .requires(NAME)
                         .accepts(SELECTOR, MESSAGES, LIMIT, DRY_RUN, ONLY_TO)
+                        .acceptsSubscription()
                         .returns(Columns.MESSAGE_RETRY);
             case MESSAGE_TRACE ->
                 new VerbSpec(ALL_PARTITIONS, MONITOR, STEPS, CHARGED)
@@ -245,6 +250,7 @@ final class VerbTable {
                 new VerbSpec(ONE_QUEUE, MANAGE, STEPS, CHARGED)
                         .requires(NAME)
                         .accepts(SELECTOR, MESSAGES, LIMIT)
+                        .acceptsSubscription()
                         .returns(Columns.AFFECTED_COUNT);
 
             case TRANSACTION_LIST ->

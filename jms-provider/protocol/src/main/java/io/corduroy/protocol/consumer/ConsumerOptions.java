@@ -1,5 +1,6 @@
 package io.corduroy.protocol.consumer;
 
+import io.corduroy.protocol.destination.SubscriptionAddress;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer;
 import io.corduroy.protocol.stream.StreamStart;
 import io.corduroy.protocol.value.InvalidArgumentException;
@@ -31,6 +32,7 @@ public record ConsumerOptions(Map<String, String> map) {
     private static final String EXTENDS = "wildcard.extends";
     private static final String NEWEST_FIRST = "browse.newest-first";
     private static final String SHOWS_HELD = "browse.held";
+    private static final String SUBSCRIPTION = "browse.subscription";
     private static final String ONLY_MESSAGE = "browse.only";
     /** Precedes the value of {@link #ONLY_MESSAGE}. */
     private static final String DELAYED = "delayed:";
@@ -211,6 +213,15 @@ public record ConsumerOptions(Map<String, String> map) {
 
     public ConsumerOptions withBrowsesHeld() {
         return with(SHOWS_HELD, "true");
+    }
+
+    /** A topic's browser gets the messages of this durable subscription. */
+    public Optional<SubscriptionAddress> browsedSubscription() {
+        return text(SUBSCRIPTION).flatMap(SubscriptionAddress::parse);
+    }
+
+    public ConsumerOptions withBrowsedSubscription(SubscriptionAddress address) {
+        return with(SUBSCRIPTION, address.toString());
     }
 
     /** The only message that a browser gets. */

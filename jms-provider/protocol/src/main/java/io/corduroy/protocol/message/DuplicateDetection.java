@@ -62,29 +62,9 @@ public final class DuplicateDetection {
         try {
             return origin.destination().isEmpty() || origin.reason().equals(Origin.WILDCARD) || idOf(message) == null
                     ? message
-                    : withProperty(EncodedMessage.of(message), Origin.DESTINATION_PROPERTY, origin.destination());
-        } catch (MalformedMessageException | IllegalArgumentException e) {
+                    : MessageEncoder.withProperty(message, Origin.DESTINATION_PROPERTY, origin.destination());
+        } catch (MalformedMessageException e) {
             return message; // its consumer gets the error
         }
-    }
-
-    private static ByteBuffer withProperty(EncodedMessage message, String name, String value) {
-        MessageFields fields = new MessageFields().property(name, value);
-        message.forEachProperty((other, otherValue) -> {
-            if (!other.equals(name)) {
-                fields.property(other, otherValue);
-            }
-        });
-        message.correlationId().ifPresent(fields::correlationId);
-        message.correlationIdBytes().ifPresent(fields::correlationIdBytes);
-        message.replyTo().ifPresent(fields::replyTo);
-        message.type().ifPresent(fields::type);
-        message.groupId().ifPresent(fields::groupId);
-        message.groupSeq().ifPresent(fields::groupSeq);
-        message.opaque().ifPresent(fields::opaque);
-        return MessageEncoder.encode(
-                message.hasNullText()
-                        ? fields.nullText()
-                        : fields.body(message.bodyType(), message.body()).compression(message.compression()));
     }
 }

@@ -24,6 +24,36 @@ public final class MessageEncoder {
     }
 
     /**
+     * Encodes a message again, with a property added or replaced.
+     *
+     * @return the same buffer if the message is malformed; its consumer gets the error
+     */
+    public static ByteBuffer withProperty(ByteBuffer encoded, String name, String value) {
+        try {
+            EncodedMessage message = EncodedMessage.of(encoded);
+            MessageFields fields = new MessageFields().property(name, value);
+            message.forEachProperty((other, otherValue) -> {
+                if (!other.equals(name)) {
+                    fields.property(other, otherValue);
+                }
+            });
+            message.correlationId().ifPresent(fields::correlationId);
+            message.correlationIdBytes().ifPresent(fields::correlationIdBytes);
+            message.replyTo().ifPresent(fields::replyTo);
+            message.type().ifPresent(fields::type);
+            message.groupId().ifPresent(fields::groupId);
+            message.groupSeq().ifPresent(fields::groupSeq);
+            message.opaque().ifPresent(fields::opaque);
+            return encode(
+                    message.hasNullText()
+                            ? fields.nullText()
+                            : fields.body(message.bodyType(), message.body()).compression(message.compression()));
+        } catch (MalformedMessageException | IllegalArgumentException e) {
+            return encoded;
+        }
+    }
+
+    /**
      * Like {@link #encode}, but does not copy the body if the header fits in front of it.
      * The body must be one heap buffer. The caller gives it up, with the bytes before its position.
      */

@@ -147,11 +147,13 @@ public final class InternalClients implements Forwarder {
     }
 
     @Override
-    public void forward(DestinationName outbox, DestinationName target, Consumer<Optional<String>> whenEnded) {
+    public void forward(
+            DestinationName outbox, DestinationName target, String subscription, Consumer<Optional<String>> whenEnded) {
         Completion<Nothing> ended = ending(whenEnded);
         onLoop(ended, () -> {
             InternalClient client = newClient();
-            OutboxTransfer transfer = new OutboxTransfer(client.engine, outbox, target, ended.precededBy(client::end));
+            OutboxTransfer transfer =
+                    new OutboxTransfer(client.engine, outbox, target, subscription, ended.precededBy(client::end));
             client.consume(transfer::onDelivery, transfer::fail);
             client.whenOpen(Completion.of(open -> transfer.start(), transfer::fail));
         });

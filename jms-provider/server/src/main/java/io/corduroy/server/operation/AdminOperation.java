@@ -11,6 +11,7 @@ import io.corduroy.protocol.admin.AdminRequest;
 import io.corduroy.protocol.admin.VerbSpec;
 import io.corduroy.protocol.destination.DestinationSetting;
 import io.corduroy.protocol.destination.QueueLayout;
+import io.corduroy.protocol.destination.SubscriptionAddress;
 import io.corduroy.protocol.value.ErrorCode;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -81,7 +82,13 @@ public final class AdminOperation {
             case QUEUE_CREATE, TOPIC_CREATE -> new DestinationChanges(steps, request, timer).create(name);
             case QUEUE_STAT, TOPIC_STAT ->
                 steps.stat(name, found -> steps.finish(List.of(PartitionedRows.merge(found.rows()))));
-            case QUEUE_ALTER, TOPIC_ALTER, QUEUE_PAUSE, QUEUE_RESUME -> exclusively(request, AtomicChanges::alter);
+            case QUEUE_ALTER, TOPIC_ALTER, QUEUE_PAUSE, QUEUE_RESUME -> {
+                if (request.subscription().isPresent()) {
+                    askQueuePartitions(request);
+                } else {
+                    exclusively(request, AtomicChanges::alter);
+                }
+            }
             case QUEUE_DELETE, TOPIC_DELETE -> exclusively(request, AtomicChanges::delete);
             case SUBSCRIPTION_CREATE -> exclusively(request, AtomicChanges::createSubscription);
             case SUBSCRIPTION_DELETE -> exclusively(request, AtomicChanges::deleteSubscription);
@@ -91,7 +98,7 @@ public final class AdminOperation {
             case TOPIC_LAYOUT -> readLayouts(request);
             case MESSAGE_PURGE, MESSAGE_DELIVER ->
                 steps.stat(name, queue -> remove(request, name, queue.queuePartitions()));
-            case MESSAGE_MOVE -> moveBetween(request, name.name(), request.required(AdminArgument.TO));
+            case MESSAGE_MOVE -> moveTo(request, request.required(AdminArgument.TO));
             case QUEUE_REWIND, SUBSCRIPTION_REWIND, QUEUE_FORK -> replay(request, name);
             case STREAM_TRIM -> steps.statHome(name, stream -> trim(request, stream));
             case MESSAGE_TRACE -> steps.askAll(verb, request.arguments(), rows -> steps.finish(TraceRows.merge(rows)));
@@ -257,8 +264,39 @@ public final class AdminOperation {
         }
     }
 
-    void moveBetween(AdminRequest request, String source, String target) {
-        steps.stat(queue(source), from -> steps.stat(queue(target), to -> move(request, from, to)));
+    /** Moves the messages of the verb's queue or subscription to another. */
+    void moveTo(AdminRequest request, String target) {
+        Optional<SubscriptionAddress> subscription = SubscriptionAddress.parse(target);
+        if (subscription.isEmpty()) {
+            steps.stat(request.destination(), from -> steps.stat(queue(target), to -> move(request, from, to)));
+        } else if (subscription.equals(request.subscription())) {
+            completion.onFailed(Failure.invalid(target + " is both source and target"));
+        } else {
+            steps.stat(
+                    request.destination(),
+                    from -> openInbox(target, inbox -> {
+                        Map<String, String> arguments = new LinkedHashMap<>(request.arguments());
+                        arguments.put(AdminRequest.INBOX, inbox);
+                        removeInTurn(
+                                steps.removing(request),
+                                new AdminRequest(request.verb(), arguments),
+                                from.queuePartitions(),
+                                List.of());
+                    }));
+        }
+    }
+
+    private void openInbox(String subscription, Consumer<String> then) {
+        Completion<List<Map<String, String>>> found = completion.after(rows -> {
+            String inbox = AdminColumn.INBOX.textIn(rows.get(0));
+            if (inbox.isEmpty()) {
+                completion.onFailed(Failure.invalid(
+                        subscription + " takes no messages: " + AdminColumn.DETAIL.textIn(rows.get(0))));
+            } else {
+                engine.openDestination(queue(inbox), true, completion.after(open -> then.accept(inbox)));
+            }
+        });
+        new AdminOperation(engine, found).execute(AdminRequest.statOf(subscription));
     }
 
     /** If a queue does not extend to a partition, moves its messages from there into the queue and deletes what is left. */
@@ -318,7 +356,9 @@ public final class AdminOperation {
                 partition -> canForward || to.layout().partitions().contains(partition);
         for (Map<String, String> queuePartition : from.rows()) {
             int partition = (int) AdminColumn.PARTITION.numberIn(queuePartition);
-            if (!reaches.test(partition) && AdminColumn.MESSAGES.numberIn(queuePartition) > 0) {
+            if (!reaches.test(partition)
+                    && (AdminColumn.MESSAGES.numberIn(queuePartition) > 0
+                            || request.subscription().isPresent())) {
                 steps.refuse(
                         ErrorCode.INVALID_ARGUMENT,
                         to.name(),
@@ -349,7 +389,9 @@ public final class AdminOperation {
     private void remove(AdminRequest request, DestinationName queue, List<Recipient> queuePartitions) {
         // Delayed messages have no sequences, so a prepared step could not record which of them it takes.
         // Messages that the request names need no prepared step, because repeating the request takes no others.
+        // A prepared step cannot name a subscription either.
         if (queuePartitions.size() < 2
+                || request.subscription().isPresent()
                 || request.text(AdminArgument.MESSAGES).isPresent()
                 || request.verb() == AdminVerb.MESSAGE_DELIVER
                 || request.flag(AdminArgument.DELAYED_ONLY)) {

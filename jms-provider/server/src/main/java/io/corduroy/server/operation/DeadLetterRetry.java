@@ -2,7 +2,6 @@ package io.corduroy.server.operation;
 
 import io.corduroy.client.engine.AdminClient;
 import io.corduroy.client.engine.Completion;
-import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.admin.AdminArgument;
 import io.corduroy.protocol.admin.AdminColumn;
 import io.corduroy.protocol.admin.AdminRequest;
@@ -51,8 +50,7 @@ final class DeadLetterRetry {
         Optional<String> only = request.text(AdminArgument.ONLY_TO);
         if (rows.isEmpty() && only.isPresent()) {
             // A misspelled queue must not look like one without dead letters.
-            steps.apply(completion.after(exists -> completion.onDone(result)))
-                    .execute(new AdminRequest(AdminVerb.QUEUE_STAT, Map.of(AdminArgument.NAME.key(), only.get())));
+            steps.apply(completion.after(exists -> completion.onDone(result))).execute(AdminRequest.statOf(only.get()));
             return;
         }
         Map<Target, Long> counts = new LinkedHashMap<>();
@@ -82,7 +80,12 @@ final class DeadLetterRetry {
         AdminOperation step = steps.apply(Completion.of(
                 rows -> {
                     if (dryRun) {
-                        report(queue, wanted, 0, roomIn(rows.get(0), wanted));
+                        String obstacle = AdminColumn.DETAIL.textIn(rows.get(0));
+                        if (obstacle.isEmpty()) {
+                            report(queue, wanted, 0, roomIn(rows.get(0), wanted));
+                        } else {
+                            report(queue, 0, count, obstacle);
+                        }
                     } else {
                         Map<String, String> moved = PartitionedRows.affected(request.verb(), rows);
                         report(
@@ -94,8 +97,7 @@ final class DeadLetterRetry {
                     then.run();
                 },
                 failure -> {
-                    if (failure.code() == ErrorCode.DESTINATION_UNKNOWN
-                            || failure.code() == ErrorCode.INVALID_ARGUMENT) {
+                    if (AdminSteps.MISSING.contains(failure.code()) || failure.code() == ErrorCode.INVALID_ARGUMENT) {
                         report(queue, 0, count, failure.text());
                         then.run();
                     } else {
@@ -105,11 +107,11 @@ final class DeadLetterRetry {
                     }
                 }));
         if (dryRun) {
-            step.execute(new AdminRequest(AdminVerb.QUEUE_STAT, Map.of(AdminArgument.NAME.key(), queue)));
+            step.execute(AdminRequest.statOf(queue));
         } else {
             AdminRequest toQueue =
                     with(Map.of(AdminArgument.ONLY_TO.key(), queue, AdminArgument.LIMIT.key(), String.valueOf(wanted)));
-            step.moveBetween(toQueue, request.required(AdminArgument.NAME), queue);
+            step.moveTo(toQueue, queue);
         }
     }
 

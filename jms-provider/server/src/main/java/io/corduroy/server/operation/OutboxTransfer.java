@@ -13,8 +13,10 @@ import io.corduroy.client.engine.SendRequest;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.destination.Origin;
 import io.corduroy.protocol.destination.QueueLayout;
+import io.corduroy.protocol.destination.SubscriptionAddress;
 import io.corduroy.protocol.destination.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame;
+import io.corduroy.protocol.message.MessageEncoder;
 import io.corduroy.protocol.value.ErrorCode;
 import io.corduroy.protocol.value.LaneRangeSet;
 import io.corduroy.protocol.value.MessageIdentity;
@@ -45,15 +47,25 @@ public final class OutboxTransfer {
     private final ClientEngine engine;
     private final DestinationName outbox;
     private final DestinationName target;
+    private final String subscription;
     private final Completion<Nothing> completion;
     private final List<Delivery> received = new ArrayList<>();
     private final Map<Integer, Long> lastSequences = new HashMap<>();
     private int batches;
     private boolean ended;
 
-    /** A transfer that has not started. It fails if the outbox yields no message at all. */
+    /**
+     * A transfer that has not started. It fails if the outbox yields no message at all.
+     *
+     * @param subscription the address that each message gets as its {@link SubscriptionAddress#PROPERTY}; empty for none
+     */
     public OutboxTransfer(
-            ClientEngine engine, DestinationName outbox, DestinationName target, Completion<Nothing> completion) {
+            ClientEngine engine,
+            DestinationName outbox,
+            DestinationName target,
+            String subscription,
+            Completion<Nothing> completion) {
+        this.subscription = subscription;
         this.engine = engine;
         this.outbox = outbox;
         this.target = target;
@@ -223,7 +235,9 @@ public final class OutboxTransfer {
                 delivery.groupId().orElse(""),
                 delivery.chunks(),
                 origin,
-                delivery.message());
+                subscription.isEmpty()
+                        ? delivery.message()
+                        : MessageEncoder.withProperty(delivery.message(), SubscriptionAddress.PROPERTY, subscription));
         engine.send(request, new SendCompletion() {
             @Override
             public void onConfirmed(ProducerIdentity identity) {

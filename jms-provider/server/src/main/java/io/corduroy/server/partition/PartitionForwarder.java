@@ -13,9 +13,10 @@ import java.util.function.Consumer;
 record PartitionForwarder(CompletionStage<Forwarder> node, BackupHold hold, Consumer<Runnable> onPartition)
         implements Forwarder {
     @Override
-    public void forward(DestinationName outbox, DestinationName target, Consumer<Optional<String>> whenEnded) {
-        request(started ->
-                started.forward(outbox, target, failure -> onPartition.accept(() -> whenEnded.accept(failure))));
+    public void forward(
+            DestinationName outbox, DestinationName target, String subscription, Consumer<Optional<String>> whenEnded) {
+        request(started -> started.forward(
+                outbox, target, subscription, failure -> onPartition.accept(() -> whenEnded.accept(failure))));
     }
 
     @Override

@@ -61,6 +61,9 @@ public final class Destination implements LaneOwner {
     private long usedMs;
     private boolean idleCandidate;
 
+    @Nullable
+    Subscription recipient;
+
     public Destination(
             int id,
             DestinationName name,
@@ -435,6 +438,11 @@ public final class Destination implements LaneOwner {
     /** Durable and non-durable subscriptions, in creation order. */
     public List<Subscription> subscriptions() {
         return table.all;
+    }
+
+    /** The subscription whose {@linkplain Inboxes inbox} this is; null for other destinations, and once that is deleted. */
+    public @Nullable Subscription recipient() {
+        return recipient;
     }
 
     /** Whether a subscription has a {@link Subscription#boundQueue}. */

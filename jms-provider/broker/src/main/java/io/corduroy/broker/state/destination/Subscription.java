@@ -2,6 +2,7 @@ package io.corduroy.broker.state.destination;
 
 import io.corduroy.broker.collection.CountMap;
 import io.corduroy.broker.collection.MessageKey;
+import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.state.client.ClientState;
 import io.corduroy.protocol.DestinationName;
@@ -36,6 +37,9 @@ public final class Subscription {
     private final TreeMap<Long, Long> delayedUntilMs = new TreeMap<>();
 
     private @Nullable Watcher watcher;
+
+    @Nullable
+    Destination inbox;
     /** Separate flags for the durable and the transient log, because replay does not see the latter. */
     private boolean unfiltered;
 
@@ -149,6 +153,11 @@ public final class Subscription {
         return selector;
     }
 
+    /** The selector that a pending message has to match. One that came through the inbox was meant for it, and has none. */
+    public @Nullable Selector selectorOf(Lane lane, long sequence) {
+        return lane.moveReasonOf(sequence) == 0 ? selector : null;
+    }
+
     /** For a {@link #binding} only: no consumer depends on its selector. */
     public void setSelector(String text, @Nullable Selector parsed) {
         selectorText = text;
@@ -203,9 +212,24 @@ public final class Subscription {
         return destination.relay() == this;
     }
 
-    /** Whether the broker moves its messages on, to a {@link #boundQueue}, to a relay's outbox, or away from a relay's home. */
+    /** Whether the broker moves its messages on: to a {@link #boundQueue}, to a relay's outbox, or away from a relay's home or an inbox. */
     public boolean feedsQueue() {
-        return boundQueue != null || isRelay() || destination.isRelayHome();
+        return boundQueue != null || isRelay() || destination.isRelayHome() || destination.recipient != null;
+    }
+
+    /** See {@link Inboxes}; null until it is needed. */
+    public @Nullable Destination inbox() {
+        return inbox;
+    }
+
+    /** Where the messages wait that have a delivery delay and are for it alone: in its queue or its inbox. */
+    public @Nullable Destination scheduledIn() {
+        return destination.isQueue() ? destination : inbox;
+    }
+
+    public boolean isPaused() {
+        return destination.settings().paused()
+                || (inbox != null && inbox.settings().paused());
     }
 
     public void markDeleted() {

@@ -69,9 +69,9 @@ public final class TopicRoutes {
         }
     }
 
-    /** Whether the broker moves a destination's messages on, to consumer queues or to a relay's outbox. */
+    /** Whether the broker moves a destination's messages on, to consumer queues, a relay's outbox or an inbox's subscription. */
     public static boolean feedsQueues(Destination destination) {
-        return destination.relay() != null || destination.hasBindings();
+        return destination.relay() != null || destination.hasBindings() || destination.recipient() != null;
     }
 
     /** Each topic's {@link Destination#relay}. */

@@ -13,12 +13,11 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One pass over a queue's delayed messages: first those in a redelivery delay, then those with a delivery delay, by due time. It
+ * One pass over the delayed messages of a queue or subscription: first those in a redelivery delay, then those with a delivery delay, by due time. It
  * omits messages that are sent after it was created. The state may change between calls.
  */
 public final class DelayedScan {
 
-    private final Destination queue;
     private final Subscription subscription;
     private final Ends ends;
     private final ScheduleCursor durable;
@@ -72,13 +71,8 @@ public final class DelayedScan {
         }
     }
 
-    public DelayedScan(
-            Destination queue,
-            Subscription subscription,
-            Ends ends,
-            ScheduleCursor durable,
-            ScheduleCursor transients) {
-        this.queue = queue;
+    public DelayedScan(Subscription subscription, Ends ends, ScheduleCursor durable, ScheduleCursor transients) {
+
         this.subscription = subscription;
         this.ends = ends;
         this.durable = durable;
@@ -87,15 +81,17 @@ public final class DelayedScan {
 
     /** An independent scan at the same place. */
     public DelayedScan copy() {
-        DelayedScan copy = new DelayedScan(queue, subscription, ends, durable.copy(), transients.copy());
+        DelayedScan copy = new DelayedScan(subscription, ends, durable.copy(), transients.copy());
         copy.passedKey = passedKey;
         return copy;
     }
 
     /** The next message; null if the scan {@linkplain #hasEnded has ended} or has done enough work for one call. */
     public @Nullable Found peek() {
-        ended |= queue.isDeleted();
-        for (int skipped = 0; skipped < queue.tuning().get(Threshold.DELAYED_PER_RECORD) && !ended; skipped++) {
+        ended |= subscription.isDeleted();
+        for (int skipped = 0;
+                skipped < subscription.destination().tuning().get(Threshold.DELAYED_PER_RECORD) && !ended;
+                skipped++) {
             Long key = subscription.delayedRedeliveryAfter(passedKey);
             Found found = key == null ? scheduledOrSkip() : redeliveryOrSkip(key);
             if (found != null) {
@@ -129,6 +125,11 @@ public final class DelayedScan {
 
     private @Nullable Found scheduledOrSkip() {
         passedKey = Long.MAX_VALUE; // a message that this scan has had delivered may come back
+        Destination queue = subscription.scheduledIn();
+        if (queue == null) {
+            ended = true;
+            return null;
+        }
         DelayedMessage next = queue.durableDelayedCount() == 0 ? null : durable.peek();
         DelayedMessage other = queue.delayedCount() == queue.durableDelayedCount() ? null : transients.peek();
         if (next == null || (other != null && other.dueMs() < next.dueMs())) {

@@ -113,6 +113,13 @@ public final class Enqueuer {
                 each -> !each.isLocal(sender) && !(relayed && each.isRelay()));
     }
 
+    /** Appends a stored message to a topic for one subscription, whatever its selector is. */
+    void enqueueFor(Subscription only, int laneNumber, long position, int index, int recordBytes, long expirationMs) {
+        wanted.clear();
+        wanted.add(only);
+        append(only.destination(), laneNumber, position, index, recordBytes, expirationMs, 1);
+    }
+
     /** Appends a message that has become due, for the subscriptions that existed when it was sent. */
     public void enqueue(Destination destination, DelayedMessage message) {
         DelayedMessage.Sender sender = message.sender();
@@ -176,6 +183,7 @@ public final class Enqueuer {
         if (queue == null
                 || !queue.isQueue()
                 || queue.subscriptions().size() != 1
+                || queue.recipient() != null
                 || queue.settings().retains()
                 || queue.settings().stream()
                 || queue.dropsOldest()

@@ -16,12 +16,14 @@ import io.corduroy.protocol.value.LaneRange;
  */
 public record MoveApplier(LaneStore lanes) {
 
-    /** Moves the pending messages of a range. */
-    public void move(MoveReason reason, Subscription from, LaneRange range, Destination target) {
+    /** Moves the pending messages of a range. A move from an inbox to itself delivers them to its subscription. */
+    public void move(MoveReason reason, Subscription from, LaneRange range, Destination named) {
         LaneProgress progress = from.lane(range.lane());
         if (progress == null) {
             return;
         }
+        Subscription only = named == from.destination() ? named.recipient() : null;
+        Destination target = only == null ? named : only.destination();
         lanes.deletedSources.onShared(from.destination(), LaneStore.isTransient(range.lane()));
         for (long s = progress.nextPending(range.firstSequence());
                 s >= 0 && s <= range.lastSequence();
@@ -30,15 +32,15 @@ public record MoveApplier(LaneStore lanes) {
             long bodyBytes = lanes.records(range.lane())
                     .large()
                     .bodyBytesAt(progress.lane().positionOf(s), progress.lane().recordIndexOf(s));
-            long recordBytes = lengthAt(target, from, range.lane(), s) - bodyBytes;
-            lanes.enqueuer.enqueueStored(
-                    target,
-                    range.lane(),
-                    progress.lane().positionOf(s),
-                    progress.lane().recordIndexOf(s),
-                    (int) Math.max(0, Math.min(Integer.MAX_VALUE, recordBytes)),
-                    expirationMs,
-                    null);
+            int recordBytes =
+                    (int) Math.max(0, Math.min(Integer.MAX_VALUE, lengthAt(target, from, range.lane(), s) - bodyBytes));
+            long position = progress.lane().positionOf(s);
+            int index = progress.lane().recordIndexOf(s);
+            if (only == null) {
+                lanes.enqueuer.enqueueStored(target, range.lane(), position, index, recordBytes, expirationMs, null);
+            } else {
+                lanes.enqueuer.enqueueFor(only, range.lane(), position, index, recordBytes, expirationMs);
+            }
             Lane arrived = target.laneIfPresent(range.lane());
             if (arrived != null) {
                 arrived.setMoveReasonOfLast(1 + reason.number());

@@ -15,6 +15,7 @@ import io.corduroy.client.link.ConnectionCore;
 import io.corduroy.client.message.BrowsedMessages;
 import io.corduroy.client.receive.ConsumerQueue;
 import io.corduroy.protocol.consumer.ConsumerOptions;
+import io.corduroy.protocol.destination.SubscriptionAddress;
 import io.corduroy.protocol.destination.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer.Mode;
 import io.corduroy.protocol.value.MessageAddress;
@@ -32,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A queue browser. Each enumeration is a separate pass over the messages present when it begins. For
- * {@code AdminConnection} it also browses the retained messages of a queue or topic.
+ * {@code AdminConnection} it also browses the retained messages of a queue or topic, and durable subscriptions.
  */
 final class CorduroyBrowser implements QueueBrowser {
 
@@ -62,7 +63,13 @@ final class CorduroyBrowser implements QueueBrowser {
 
     /** From now on it shows only the delayed messages. */
     CorduroyBrowser ofDelayed() {
-        shown = ConsumerOptions.NONE.withBrowsesDelayed();
+        shown = shown.withBrowsesDelayed();
+        return this;
+    }
+
+    /** From now on it shows the messages of one of the topic's durable subscriptions. */
+    CorduroyBrowser of(SubscriptionAddress subscription) {
+        shown = shown.withBrowsedSubscription(subscription);
         return this;
     }
 

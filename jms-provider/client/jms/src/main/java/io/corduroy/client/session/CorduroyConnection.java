@@ -20,6 +20,7 @@ import io.corduroy.client.spi.MessagingDomain;
 import io.corduroy.client.spi.TemporaryFactory;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.destination.SubscriptionAddress;
 import io.corduroy.protocol.destination.SubscriptionSpec;
 import io.corduroy.protocol.destination.SubscriptionSpec.Kind;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer.Mode;
@@ -29,6 +30,7 @@ import jakarta.jms.Destination;
 import jakarta.jms.ExceptionListener;
 import jakarta.jms.IllegalStateException;
 import jakarta.jms.InvalidClientIDException;
+import jakarta.jms.InvalidDestinationException;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.Queue;
@@ -456,12 +458,26 @@ public class CorduroyConnection extends ConnectionOverloads implements AdminConn
         return browser(session, queue, selector, Mode.BROWSE).ofDelayed().getEnumeration();
     }
 
+    @Override
+    public Enumeration<Message> browseSubscription(
+            Session session, String subscription, String selector, boolean delayed) throws JMSException {
+        SubscriptionAddress address = SubscriptionAddress.parse(subscription)
+                .orElseThrow(() ->
+                        new InvalidDestinationException("\"" + subscription + "\" is not " + SubscriptionAddress.FORM));
+        CorduroyBrowser browser = own(session).browse(address, selector);
+        return (delayed ? browser.ofDelayed() : browser).getEnumeration();
+    }
+
     private CorduroyBrowser browser(Session session, Destination destination, String selector, Mode mode)
             throws JMSException {
+        return own(session).browse(CorduroyDestination.ofOurs(destination), selector, mode);
+    }
+
+    private CorduroySession own(Session session) throws JMSException {
         if (!(session instanceof CorduroySession ours) || !ours.isOf(this)) {
             throw new IllegalStateException("the session belongs to another connection");
         }
-        return ours.browse(CorduroyDestination.ofOurs(destination), selector, mode);
+        return ours;
     }
 
     // Consumers for application servers (11.2)

@@ -19,6 +19,7 @@ import io.corduroy.client.spi.MessagingDomain;
 import io.corduroy.client.transaction.TransactionFence;
 import io.corduroy.client.transaction.TransactionName;
 import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.destination.SubscriptionAddress;
 import io.corduroy.protocol.destination.SubscriptionSpec;
 import io.corduroy.protocol.destination.SubscriptionSpec.Kind;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer.Mode;
@@ -515,5 +516,10 @@ public class CorduroySession extends SessionOverloads {
     CorduroyBrowser browse(CorduroyDestination of, @Nullable String selector, Mode mode) throws JMSException {
         requireOpen();
         return consumers.browse(of, selector, mode);
+    }
+
+    CorduroyBrowser browse(SubscriptionAddress subscription, String selector) throws JMSException {
+        requireOpen();
+        return consumers.browse(subscription, selector);
     }
 }

@@ -4,8 +4,10 @@ import io.corduroy.client.CorduroyDestination;
 import io.corduroy.client.config.ClientOptions;
 import io.corduroy.client.engine.ConsumerSpec;
 import io.corduroy.client.engine.routing.ConsumerTarget;
+import io.corduroy.client.engine.routing.ForeignSelector;
 import io.corduroy.client.link.ConnectionCore;
 import io.corduroy.client.routing.NameResolver;
+import io.corduroy.protocol.destination.SubscriptionAddress;
 import io.corduroy.protocol.destination.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer.Mode;
 import jakarta.jms.Destination;
@@ -64,5 +66,16 @@ record SessionConsumers(
         CorduroyBrowser browser = new CorduroyBrowser(session, options, of, mode, text);
         browser.checkSelector();
         return browser;
+    }
+
+    /** An address has the stored name of its topic, so nothing is interpreted. */
+    CorduroyBrowser browse(SubscriptionAddress subscription, String selector) {
+        return new CorduroyBrowser(
+                        session,
+                        options,
+                        CorduroyDestination.of(subscription.topicName()),
+                        Mode.BROWSE,
+                        ForeignSelector.translated(selector))
+                .of(subscription);
     }
 }

@@ -7,6 +7,7 @@ import io.corduroy.gateway.InboundMessage;
 import io.corduroy.gateway.OutboundMessage;
 import io.corduroy.gateway.Zlib;
 import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.destination.SubscriptionAddress;
 import io.corduroy.protocol.message.CoreMessageId;
 import io.corduroy.protocol.message.DuplicateDetection;
 import io.corduroy.protocol.message.EncodedMessage;
@@ -227,6 +228,10 @@ public final class CoreMessageConverter {
             properties.put("_AMQ_ORIG_ADDRESS", from.name());
             if (from.kind().isQueue()) {
                 properties.put("_AMQ_ORIG_QUEUE", from.name());
+            } else if (head.property(SubscriptionAddress.PROPERTY) instanceof String address) {
+                SubscriptionAddress.parse(address)
+                        .ifPresent(each ->
+                                properties.put("_AMQ_ORIG_QUEUE", CoreNames.queueOf(each.clientId(), each.name())));
             }
             if (!extras.isUnrouted()) {
                 properties.put("_AMQ_ORIG_ROUTING_TYPE", routingTo(from));

@@ -78,6 +78,15 @@ public final class CoreNames {
         return at < 0 ? name : name.substring(at + 2);
     }
 
+    /** The reverse of {@link #subscriptionOf}. */
+    public static String queueOf(String clientId, String subscription) {
+        return (clientId.isEmpty() ? "" : escaped(clientId) + ".") + escaped(subscription);
+    }
+
+    private static String escaped(String part) {
+        return part.replace("\\", "\\\\").replace(".", "\\.");
+    }
+
     /** The subscription of a queue that JMS names {@code clientID.name} or {@code name}, with a backslash before other dots. */
     public static SubscriptionSpec subscriptionOf(SubscriptionSpec.Kind kind, String queue) {
         List<String> parts = new ArrayList<>();

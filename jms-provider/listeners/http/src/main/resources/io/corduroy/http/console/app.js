@@ -3,7 +3,7 @@
 import {access} from './access.js';
 import {call, forgetSession, session, signIn} from './api.js';
 import {connections, consumers, producers, transactions} from './clients.js';
-import {queue, queues, topic, topics} from './destinations.js';
+import {queue, queues, subscription, topic, topics} from './destinations.js';
 import {closeDialogs, field, form} from './dialogs.js';
 import {fill, h, visible} from './dom.js';
 import {group, groups} from './groups.js';
@@ -14,7 +14,7 @@ import {watchSilence} from './silence.js';
 import {trace} from './trace.js';
 
 const PAGES = new Map(Object.entries(
-  {overview, queues, queue, topics, topic, connections, producers, consumers, groups, group, transactions, trace, nodes, access}));
+  {overview, queues, queue, topics, topic, subscription, connections, producers, consumers, groups, group, transactions, trace, nodes, access}));
 const [MIN_POLL_MS, MAX_POLL_MS] = [2000, 15_000];
 const find = selector => document.querySelector(selector);
 const heading = title => h('h1', {tabindex: -1}, title);

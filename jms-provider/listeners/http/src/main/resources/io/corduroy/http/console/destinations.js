@@ -5,7 +5,7 @@ import {trafficCharts} from './charts.js';
 import {consumerTable, producerTable} from './clients.js';
 import {diagnosis} from './diagnosis.js';
 import {action, ask, field} from './dialogs.js';
-import {badge, button, fill, h, panel, tiles} from './dom.js';
+import {badge, button, fill, h, link, panel, tiles} from './dom.js';
 import {bytes, counted, duration, number, rateMeter} from './format.js';
 import {groupsOfStream} from './groups.js';
 import {messageBrowser, sendButton} from './messages.js';
@@ -128,20 +128,44 @@ function destinationPage(kind, name, {title = name, buttons, parts, onStat}) {
   };
 }
 
-export function queue({name = ''}) {
-  const charts = trafficCharts(name);
-  const browser = messageBrowser('queue', name);
+/** `show` takes a row of the queue's or subscription's counts. */
+function pauseButton(name) {
   let verb = 'Pause';
-  const pause = button(verb, () => {
+  const element = button(verb, () => {
     const notice = `${verb}d ${name}.`;
     ask(`queue/${verb.toLowerCase()}`, {title: `${verb} ${name}`, verb, fixed: {name}, done: () => notice});
   });
+  return {element, show: row => fill(element, verb = row.paused === 'true' ? 'Resume' : 'Pause')};
+}
+
+const escaped = part => part.replaceAll('%', '%25').replaceAll('/', '%2F');
+
+/** A durable subscription has the message panels of a queue. */
+export function subscription({topic = '', 'client-id': clientId = '', subscription = ''}) {
+  const name = `subscription:${topic}/${escaped(clientId)}/${escaped(subscription)}`;
+  const browser = messageBrowser('queue', name, false, true);
+  const pause = pauseButton(name);
+  const figures = h('dl', {class: 'tiles'});
+  const stat = panel(h('div', {class: 'stack'}, figures, h('p', {}, 'Topic: ', destinationLink('topic', topic))),
+    () => rowsOf('subscription/stat', {topic, 'client-id': clientId, subscription}), ([row]) => {
+      pause.show(row);
+      fill(figures, tiles({
+        'Messages': number(row.messages), 'In flight': number(row['in-flight']), 'Delayed': number(row.delayed),
+        'Consumers': number(row.consumers), 'Oldest': duration(row['oldest-ms']),
+      }));
+    });
+  return {title: name, section: 'topics', buttons: [browser.buttons, pause.element], parts: [stat, diagnosis(name), browser]};
+}
+
+export function queue({name = ''}) {
+  const charts = trafficCharts(name);
+  const browser = messageBrowser('queue', name);
+  const pause = pauseButton(name);
   return destinationPage('queue', name, {
-    buttons: [sendButton('queue', name), browser.buttons, rewindButton('queue', name, {name}), forkButton(name), pause],
+    buttons: [sendButton('queue', name), browser.buttons, rewindButton('queue', name, {name}), forkButton(name), pause.element],
     parts: [bindingNote(name), diagnosis(name), charts, browser, bindingTable({queue: name})],
     onStat(row) {
-      verb = row.paused === 'true' ? 'Resume' : 'Pause';
-      fill(pause, verb);
+      pause.show(row);
       charts.add(row);
       return {
         'Messages': number(row.messages), 'In flight': number(row['in-flight']), 'Delayed': number(row.delayed),
@@ -160,6 +184,7 @@ function subscriptionTable(name, isStream) {
       ? ['Unbind', 'The queue misses the messages of this topic until a client binds it again.', `Unbound ${subject}.`]
       : ['Unsubscribe', 'Delete the subscription and its messages permanently.', `Deleted ${subject}.`];
     return [
+      !isBinding(row) && link('subscription', {topic: name, 'client-id': row['client-id'], subscription: subject}, 'Messages'),
       !patternOf(name) && !isBinding(row) && rewindButton('subscription', subject, fixed, isStream),
       action(verb, 'subscription/delete', {subject, fixed, omit: IF_IDLE, confirm, done: () => notice}),
     ];

@@ -74,7 +74,7 @@ function excerpt(message) {
 }
 
 /** The server's cursor only moves forward, so earlier pages are kept here. */
-export function messageBrowser(kind, name, isStream) {
+export function messageBrowser(kind, name, isStream, isSubscription) {
   const from = h('input', {name: 'from', placeholder: 'Offset or ISO time'});
   const partition = h('input', {name: 'stream-partition', class: 'short', placeholder: 'All'});
   const selector = h('input', {type: 'search', name: 'filter', 'aria-label': 'Selector', placeholder: "Selector, such as region = 'EU'"});
@@ -130,7 +130,7 @@ export function messageBrowser(kind, name, isStream) {
 
   const filter = h('form', {class: 'bar', submit: restart}, h('h2', {}, 'Messages'),
     h('label', {}, newest, ' Newest first'),
-    kind === 'queue' && [h('label', {}, retained, ' In flight and retained'), h('label', {}, delayed, ' Delayed')],
+    kind === 'queue' && [!isSubscription && h('label', {}, retained, ' In flight and retained'), h('label', {}, delayed, ' Delayed')],
     isStream && [h('label', {}, 'Partition ', partition), h('label', {}, 'From ', from)], selector, h('button', {}, 'Browse'));
   const part = panel(h('section', {class: 'card'}, filter, rows.element, selected.bar, pages.element), () => load(pass), page => {
     pass.shown = pass.wanted;

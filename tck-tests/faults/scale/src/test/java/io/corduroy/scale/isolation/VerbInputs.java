@@ -329,6 +329,8 @@ final class VerbInputs implements Catalogue {
         String onHugeHeader = "t LIKE '%b%' OR missing = 1 OR ".repeat(Target.size(4, 40)) + "FALSE";
         calls.must(QUEUE_CREATE, "name", "scanned", "retention-time", "1h");
         calls.must(QUEUE_CREATE, "name", "moved");
+        calls.must(TOPIC_CREATE, "name", "unretained");
+        calls.must(SUBSCRIPTION_CREATE, "topic", "unretained", "subscription", "only", "shared", "true");
         calls.must(TOPIC_CREATE, "name", "fan-out", "retention-time", "1h");
         List<String> selectors = List.of(longest, masked, onHugeHeader);
         for (int i = 0; i < selectors.size(); i++) {
@@ -366,6 +368,18 @@ final class VerbInputs implements Catalogue {
             assertThat(calls.flood(Target.size(2, 8), MESSAGE_PURGE, "name", "scanned", "selector", selector))
                     .isPositive();
             assertThat(calls.flood(2, MESSAGE_MOVE, "from", "scanned", "to", "moved", "selector", selector))
+                    .isPositive();
+            assertThat(calls.flood(
+                            2,
+                            MESSAGE_MOVE,
+                            "from",
+                            "scanned",
+                            "to",
+                            "subscription:unretained//only",
+                            "selector",
+                            selector))
+                    .isPositive();
+            assertThat(calls.flood(2, MESSAGE_PURGE, "name", "subscription:fan-out//s0", "selector", selector))
                     .isPositive();
             assertThat(calls.flood(2, AdminVerb.MESSAGE_DELIVER, "name", "later", "selector", selector))
                     .isPositive();

@@ -6,7 +6,9 @@ import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.admin.AdminColumn;
 import io.corduroy.protocol.admin.VerbSpec;
+import io.corduroy.protocol.destination.SubscriptionAddress;
 import io.corduroy.protocol.destination.SubscriptionSpec;
+import io.corduroy.protocol.value.ErrorCode;
 import io.corduroy.simulation.history.Outcome;
 import io.corduroy.simulation.script.Publisher;
 import io.corduroy.simulation.script.ScriptedConnection;
@@ -29,6 +31,7 @@ final class OperationCase {
     private static final long LOOK_AGAIN_US = 500_000;
     private static final long DELAY_MS = 30 * 86_400_000L;
     private static final String NOTHING = "{}";
+    private static final List<String> SUBSCRIPTIONS = List.of("s1", "s2", "s3");
 
     private final OperationWorkload workload;
     private final String name;
@@ -52,7 +55,8 @@ final class OperationCase {
         FORK,
         SUBSCRIBE,
         UNSUBSCRIBE,
-        UNSUBSCRIBE_AS_CLIENT
+        UNSUBSCRIBE_AS_CLIENT,
+        DELIVER_TO_SUBSCRIPTION
     }
 
     OperationCase(OperationWorkload workload, String name) {
@@ -109,6 +113,7 @@ final class OperationCase {
                                 b),
                         full,
                         "{a=" + MESSAGES + ", b=" + MESSAGES + "}"));
+            case DELIVER_TO_SUBSCRIPTION -> filled(() -> createTopic(this::deliverToSubscriptions));
             case SUBSCRIBE ->
                 createStream(() -> operate(AdminVerb.SUBSCRIPTION_CREATE, subscription, NOTHING, subscribed));
             case UNSUBSCRIBE ->
@@ -120,6 +125,89 @@ final class OperationCase {
                 createStream(() ->
                         workload.create(AdminVerb.SUBSCRIPTION_CREATE, subscription, () -> unsubscribe(subscribed)));
         }
+    }
+
+    /** The topic's first subscription rejects every message by its selector. The last gets none. */
+    private void createTopic(Runnable then) {
+        Map<String, String> settings = Map.of(
+                "name",
+                name + "t",
+                "retention-time",
+                "none",
+                "retention-size",
+                "none",
+                "overflow",
+                "reject",
+                "subscription-limits",
+                "");
+        Runnable all = then;
+        for (String each : SUBSCRIPTIONS) {
+            Runnable next = all;
+            Map<String, String> arguments =
+                    new TreeMap<>(Map.of("topic", name + "t", "subscription", name + each, "shared", "true"));
+            arguments.put("selector", each.equals(SUBSCRIPTIONS.get(0)) ? "absent = 1" : "absent IS NULL");
+            all = () -> workload.create(AdminVerb.SUBSCRIPTION_CREATE, arguments, next);
+        }
+        workload.create(AdminVerb.TOPIC_CREATE, settings, all);
+    }
+
+    private String addressOf(String subscription) {
+        return new SubscriptionAddress(name + "t", "", name + subscription).toString();
+    }
+
+    /** Moves the queue's messages to one subscription, and some from there to another. Either move may stop partway. */
+    private void deliverToSubscriptions() {
+        String first = addressOf(SUBSCRIPTIONS.get(0));
+        workload.operate(AdminVerb.MESSAGE_MOVE, Map.of("from", queue.name(), "to", first), filling -> {
+            if (filling != Outcome.CONFIRMED) {
+                for (int done = 0; done <= MESSAGES; done++) {
+                    allow(filling == Outcome.UNKNOWN || done == 0, subscriptionsWith(done, 0));
+                }
+                ended.run();
+                return;
+            }
+            Map<String, String> some =
+                    Map.of("from", first, "to", addressOf(SUBSCRIPTIONS.get(1)), "limit", String.valueOf(LIMIT));
+            workload.operateForRows(AdminVerb.MESSAGE_MOVE, some, (passing, rows) -> {
+                long reported = passing == Outcome.CONFIRMED ? AdminColumn.AFFECTED.sumOf(rows) : 0;
+                for (int done = 0; done <= LIMIT; done++) {
+                    allow(passing == Outcome.UNKNOWN || done == reported, subscriptionsWith(MESSAGES - done, done));
+                }
+                workload.stage.totals.count("deliveries to a subscription");
+                ended.run();
+            });
+        });
+    }
+
+    private static String subscriptionsWith(int inFirst, int inSecond) {
+        return "{a=" + (MESSAGES - inFirst - inSecond) + ", s1=" + inFirst + ", s2=" + inSecond + ", s3=0}";
+    }
+
+    /** Adds what each subscription could dispatch, which leaves out a message that is stuck in its inbox. */
+    private void lookAtSubscriptions(int step, Map<String, Long> state, Consumer<String> then) {
+        ScriptedConnection connection = publisher().connection;
+        List<Integer> partitions = connection.engine.partitions();
+        if (step >= partitions.size() * SUBSCRIPTIONS.size()) {
+            then.accept(state.toString());
+            return;
+        }
+        String subscription = SUBSCRIPTIONS.get(step % SUBSCRIPTIONS.size());
+        Consumer<List<Map<String, String>>> add = rows -> {
+            state.merge(subscription, AdminColumn.MESSAGES.sumOf(rows), Long::sum);
+            lookAtSubscriptions(step + 1, state, then);
+        };
+        connection.engine.admin(
+                partitions.get(step / SUBSCRIPTIONS.size()),
+                AdminVerb.QUEUE_DIAGNOSE.key(),
+                Map.of("name", addressOf(subscription)),
+                connection.then(add, failure -> {
+                    if (failure.code() == ErrorCode.DESTINATION_UNKNOWN
+                            || failure.code() == ErrorCode.SUBSCRIPTION_UNKNOWN) {
+                        add.accept(List.of());
+                    } else {
+                        then.accept(failure.toString());
+                    }
+                }));
     }
 
     /** A purge is atomic. A move or delivery may stop partway, but keeps every message. */
@@ -299,6 +387,10 @@ final class OperationCase {
 
     /** Adds up the messages of the case's queues, or its subscriptions, over the partitions. */
     private void look(List<Integer> partitions, Map<String, Long> state, Consumer<String> then) {
+        if (partitions.isEmpty() && kind == Kind.DELIVER_TO_SUBSCRIPTION) {
+            lookAtSubscriptions(0, state, then);
+            return;
+        }
         if (partitions.isEmpty()) {
             then.accept(state.toString());
             return;

@@ -174,7 +174,7 @@ final class RandomSettlements {
         DelayedChange.Action action = chance.pick(List.of(DelayedChange.Action.values()));
         if (!entries.isEmpty()) {
             Optional<Destination> target = action == DelayedChange.Action.MOVE ? out.anyQueue() : Optional.empty();
-            out.add(new DelayedChange(queue.id(), action, target.map(Destination::name), entries).encode());
+            out.add(new DelayedChange(queue.id(), action, target.map(Destination::name), entries, 0).encode());
         }
     }
 
