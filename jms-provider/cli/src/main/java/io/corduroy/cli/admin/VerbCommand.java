@@ -187,12 +187,9 @@ public final class VerbCommand implements Callable<Integer> {
     }
 
     /** The statistics of the request's destination. */
-    private Map<String, String> stat(AdminConnection connection, AdminRequest request) throws JMSException {
-        AdminVerb stat = verbSpec.isOfOneQueue() ? AdminVerb.QUEUE_STAT : AdminVerb.TOPIC_STAT;
-        String name = request.destination().name();
-        return connection
-                .administer(stat, Map.of(AdminArgument.NAME.key(), name))
-                .get(0);
+    private static Map<String, String> stat(AdminConnection connection, AdminRequest request) throws JMSException {
+        AdminRequest stat = request.stat();
+        return connection.administer(stat.verb(), stat.arguments()).get(0);
     }
 
     private void print(List<Map<String, String>> rows) {

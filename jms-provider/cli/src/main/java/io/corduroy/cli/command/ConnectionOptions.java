@@ -104,7 +104,8 @@ public final class ConnectionOptions {
         return run(work);
     }
 
-    private AdminConnection connect() {
+    /** Opens a connection, which the caller closes. */
+    public AdminConnection connect() {
         try {
             CorduroyConnectionFactory factory =
                     readOnly ? new ReadingFactory(url()) : new CorduroyConnectionFactory(url());
@@ -138,7 +139,7 @@ public final class ConnectionOptions {
     }
 
     /** Maps the protocol's error code, which every client exception carries. */
-    private static int exitCode(JMSException e) {
+    public static int exitCode(JMSException e) {
         if (String.valueOf(e.getMessage()).endsWith(BACKUP_EXISTS)) {
             return ExitCode.CONFLICT;
         }

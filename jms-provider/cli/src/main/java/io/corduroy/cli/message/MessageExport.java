@@ -10,7 +10,8 @@ import io.corduroy.cli.transfer.ExportWriter;
 import io.corduroy.cli.transfer.MessageCapture;
 import io.corduroy.cli.transfer.PortableMessage;
 import io.corduroy.client.AdminConnection;
-import io.corduroy.protocol.AdminVerb;
+import io.corduroy.protocol.destination.SubscriptionAddress;
+import io.corduroy.protocol.routing.TopicPattern;
 import jakarta.jms.JMSException;
 import jakarta.jms.JMSRuntimeException;
 import jakarta.jms.Message;
@@ -33,11 +34,14 @@ import picocli.CommandLine.Parameters;
 /** {@code corduroy message export}. */
 @Command(
         name = "export",
-        description = "Copy a queue's messages to a file without consuming them.",
+        description = "Copy the messages of a queue or subscription to a file without consuming them.",
         footer = "  corduroy message export orders orders.jsonl")
 final class MessageExport extends Action.OnServer {
 
-    @Parameters(index = "0", paramLabel = "QUEUE", description = "Name of the queue.")
+    @Parameters(
+            index = "0",
+            paramLabel = "QUEUE",
+            description = "Name of the queue, or " + SubscriptionAddress.FORM + ".")
     @SuppressWarnings("NullAway.Init") // required
     private DestinationArgument queue;
 
@@ -59,8 +63,8 @@ final class MessageExport extends Action.OnServer {
 
     @Override
     public Integer call() {
-        if (!queue.isQueue()) {
-            throw new CommandFailure(ExitCode.USAGE, "only a queue can be exported");
+        if (!queue.hasBacklog()) {
+            throw new CommandFailure(ExitCode.USAGE, "only a queue or subscription can be exported");
         }
         if (delayedOnly && availableOnly) {
             throw new CommandFailure(ExitCode.USAGE, "--delayed and --available-only exclude each other");
@@ -119,14 +123,9 @@ final class MessageExport extends Action.OnServer {
             // Opened first, so that a message which becomes due meanwhile is not exported twice.
             Enumeration<?> available = delayedOnly
                     ? Collections.emptyEnumeration()
-                    : session.createBrowser(queue.queueIn(session), selector.orElse(""))
-                            .getEnumeration();
+                    : queue.browse(connection, session, selector.orElse(""), false);
             if (withDelayed) {
-                copy(
-                        connection.browseDelayed(session, queue.queueIn(session), selector.orElse("")),
-                        true,
-                        writer,
-                        progress);
+                copy(queue.browse(connection, session, selector.orElse(""), true), true, writer, progress);
             }
             copy(available, false, writer, progress);
         }
@@ -149,11 +148,14 @@ final class MessageExport extends Action.OnServer {
         return progress.done();
     }
 
-    private static void copy(Enumeration<?> messages, boolean delayed, ExportWriter writer, ProgressReporter progress)
+    private void copy(Enumeration<?> messages, boolean delayed, ExportWriter writer, ProgressReporter progress)
             throws JMSException, IOException {
         while (messages.hasMoreElements()) {
             Message next = (Message) messages.nextElement();
             try (PortableMessage message = delayed ? MessageCapture.ofDelayed(next) : MessageCapture.ofCorduroy(next)) {
+                if (TopicPattern.isWildcardTopic(queue.name())) {
+                    message.keepTopic();
+                }
                 writer.write(message);
             }
             progress.add(1);
@@ -180,9 +182,7 @@ final class MessageExport extends Action.OnServer {
     }
 
     private Depth depth(AdminConnection connection) throws JMSException {
-        Map<String, String> row = connection
-                .administer(AdminVerb.QUEUE_STAT, Map.of("name", queue.name().name()))
-                .get(0);
+        Map<String, String> row = queue.stat(connection);
         return new Depth(
                 Long.parseLong(row.get("messages")),
                 Long.parseLong(row.get("delayed")),

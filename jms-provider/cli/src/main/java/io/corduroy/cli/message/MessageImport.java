@@ -32,7 +32,7 @@ final class MessageImport extends Action.OnServer {
     @Mixin
     private final TransferOptions transfer = new TransferOptions();
 
-    @Parameters(index = "0", paramLabel = "DESTINATION", description = DestinationArgument.HELP)
+    @Parameters(index = "0", paramLabel = "DESTINATION", description = DestinationArgument.HELP_WITH_SUBSCRIPTION)
     @SuppressWarnings("NullAway.Init") // required
     private DestinationArgument destination;
 

@@ -7,8 +7,6 @@ import io.corduroy.cli.command.ExitCode;
 import io.corduroy.cli.output.OutputOption;
 import io.corduroy.client.AdminConnection;
 import io.corduroy.client.message.BrowsedMessages;
-import io.corduroy.protocol.AdminVerb;
-import io.corduroy.protocol.admin.AdminArgument;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.Session;
@@ -34,6 +32,7 @@ import picocli.CommandLine.Parameters;
             "  corduroy message peek orders",
             "  corduroy message peek DLQ --count 1 --output json",
             "  corduroy message peek orders --selector \"country = 'NZ'\"",
+            "  corduroy message peek subscription:news/billing/invoices",
             "  corduroy message peek topic:news --retained"
         })
 public final class MessagePeek extends Action.OnServer {
@@ -42,7 +41,7 @@ public final class MessagePeek extends Action.OnServer {
     @Mixin
     private final OutputOption output = new OutputOption();
 
-    @Parameters(paramLabel = "DESTINATION", description = DestinationArgument.HELP)
+    @Parameters(paramLabel = "DESTINATION", description = DestinationArgument.HELP_WITH_SUBSCRIPTION)
     @SuppressWarnings("NullAway.Init") // required
     private DestinationArgument destination;
 
@@ -63,15 +62,18 @@ public final class MessagePeek extends Action.OnServer {
                     "Include in-flight messages and consumed ones that are retained (retention-time, retention-size).")
     private boolean retained;
 
-    @Option(names = "--delayed", description = "Only a queue's delayed messages, with their due times.")
+    @Option(names = "--delayed", description = "Only the delayed messages, with their due times.")
     private boolean delayed;
 
     @Override
     public Integer call() {
-        if (delayed && (retained || !destination.isQueue())) {
-            throw usageError("--delayed needs a queue, and excludes --retained");
+        if (delayed && (retained || !destination.hasBacklog())) {
+            throw usageError("--delayed needs a queue or subscription, and excludes --retained");
         }
-        if (!destination.isQueue() && !retained) {
+        if (retained && destination.subscription().isPresent()) {
+            throw usageError("a subscription retains nothing; use --retained on its topic");
+        }
+        if (!destination.hasBacklog() && !retained) {
             throw usageError("a topic can be browsed only with --retained");
         }
         return server.read(this::peek);
@@ -79,9 +81,7 @@ public final class MessagePeek extends Action.OnServer {
 
     private int peek(AdminConnection connection) throws JMSException {
         // Fails if the destination does not exist; a browser would auto-create it.
-        connection.administer(
-                destination.isQueue() ? AdminVerb.QUEUE_STAT : AdminVerb.TOPIC_STAT,
-                Map.of(AdminArgument.NAME.key(), destination.name().name()));
+        destination.stat(connection);
         connection.start();
         List<Map<String, Object>> rows = new ArrayList<>();
         try (Session session = connection.createSession(Session.AUTO_ACKNOWLEDGE)) {
@@ -109,12 +109,8 @@ public final class MessagePeek extends Action.OnServer {
 
     /** Opens a browser, which closes with the session. */
     private Enumeration<?> look(AdminConnection connection, Session session) throws JMSException {
-        if (delayed) {
-            return connection.browseDelayed(session, destination.queueIn(session), selector.orElse(""));
-        }
         return retained
                 ? connection.browseRetained(session, destination.in(session), selector.orElse(""))
-                : session.createBrowser(destination.queueIn(session), selector.orElse(""))
-                        .getEnumeration();
+                : destination.browse(connection, session, selector.orElse(""), delayed);
     }
 }

@@ -3,10 +3,6 @@ package io.corduroy.cli.transfer;
 import io.corduroy.protocol.value.ErrorCode;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
-import jakarta.jms.Message;
-import jakarta.jms.Queue;
-import jakarta.jms.Session;
-import jakarta.jms.TextMessage;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -54,26 +50,13 @@ final class ArtemisDeliveryLimit {
 
     static ArtemisDeliveryLimit query(Connection connection, String address, Optional<Integer> stated)
             throws JMSException {
-        try (Session session = connection.createSession(false, Session.AUTO_ACKNOWLEDGE)) {
-            Queue replies = session.createTemporaryQueue();
-            Message request = session.createTextMessage(
-                    "[\"" + address.replace("\\", "\\\\").replace("\"", "\\\"") + "\"]");
-            request.setStringProperty("_AMQ_ResourceName", "broker");
-            request.setStringProperty("_AMQ_OperationName", "getAddressSettingsAsJSON");
-            request.setJMSReplyTo(replies);
-            JmsBridge.call(
-                    JmsBridge.get(session, "createProducer", session.createQueue("activemq.management")),
-                    "send",
-                    request);
-            if (session.createConsumer(replies).receive(30_000) instanceof TextMessage reply
-                    && reply.getBooleanProperty("_AMQ_OperationSucceeded")) {
-                Matcher limit = LIMIT.matcher(reply.getText());
-                return new ArtemisDeliveryLimit(
-                        address,
-                        limit.find() ? Integer.parseInt(limit.group(1)) : DEFAULT_LIMIT,
-                        DELAY.matcher(reply.getText()).find());
-            }
-            throw new JMSException("the management request failed");
+        try (ArtemisManagement management = new ArtemisManagement(connection)) {
+            String settings = management.call("broker", "getAddressSettingsAsJSON", address);
+            Matcher limit = LIMIT.matcher(settings);
+            return new ArtemisDeliveryLimit(
+                    address,
+                    limit.find() ? Integer.parseInt(limit.group(1)) : DEFAULT_LIMIT,
+                    DELAY.matcher(settings).find());
         } catch (JMSException e) {
             int limit = stated.orElseThrow(() -> new JMSException(
                     "cannot read the source's max-delivery-attempts for address " + address

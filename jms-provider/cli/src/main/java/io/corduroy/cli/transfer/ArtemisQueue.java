@@ -5,6 +5,8 @@ import static io.corduroy.cli.transfer.JmsBridge.get;
 
 import io.corduroy.artemis.message.CoreMessageConverter;
 import io.corduroy.artemis.message.CoreNames;
+import io.corduroy.protocol.destination.SubscriptionAddress;
+import io.corduroy.protocol.destination.SubscriptionSpec;
 import io.corduroy.protocol.message.BodyType;
 import io.corduroy.protocol.value.ErrorCode;
 import jakarta.jms.Connection;
@@ -15,7 +17,6 @@ import jakarta.jms.Queue;
 import jakarta.jms.Session;
 import jakarta.jms.StreamMessage;
 import java.io.IOException;
-import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -31,6 +32,9 @@ final class ArtemisQueue implements SourceQueue {
     private static final byte MULTICAST = 0;
     private static final Set<String> HEADERS = Set.of("JMSCorrelationID", "JMSType");
 
+    private final Connection connection;
+    private final DueTimes dueTimes;
+    private final String coreName;
     private final Session session;
     private final Object coreSession;
     private final Queue queue;
@@ -41,8 +45,20 @@ final class ArtemisQueue implements SourceQueue {
     /** Scheduled messages, and those in a redelivery delay, are counted but cannot be browsed. */
     private long hidden;
 
-    ArtemisQueue(Connection connection, String name, Optional<Integer> statedAttempts, boolean hasChosenTarget)
+    /**
+     * @param statedAttempts the max-delivery-attempts to assume if the broker does not report it
+     * @param hasChosenTarget whether an existing queue or subscription gets the messages
+     */
+    ArtemisQueue(
+            Connection connection,
+            String name,
+            Optional<Integer> statedAttempts,
+            boolean hasChosenTarget,
+            DueTimes dueTimes)
             throws JMSException {
+        this.connection = connection;
+        this.dueTimes = dueTimes;
+        coreName = CoreNames.queueOf(name);
         session = connection.createSession(false, INDIVIDUAL_ACKNOWLEDGE);
         coreSession = get(session, "getCoreSession");
         queue = session.createQueue(name);
@@ -52,14 +68,20 @@ final class ArtemisQueue implements SourceQueue {
         if (!hasChosenTarget
                 && String.valueOf(call(describe(), "getRoutingType")).equals("MULTICAST")) {
             throw new JMSException(
-                    name + " is a subscription of " + query("getAddress") + ", which migrate cannot fill; let its"
-                            + " subscriber empty it at the source. If an existing queue is meant to get its messages, add --to QUEUE",
+                    name + " is a subscription of " + query("getAddress") + "; move it with --all, or name an existing"
+                            + " queue or subscription with --to",
                     ErrorCode.INVALID_ARGUMENT.name());
         }
         if (Boolean.TRUE.equals(call(describe(), "isNonDestructive"))) {
             throw new JMSException(
                     "source queue " + name + " is non-destructive, so each run would copy its messages again; set"
                             + " non-destructive to false on the source first",
+                    ErrorCode.INVALID_ARGUMENT.name());
+        }
+        if (Boolean.TRUE.equals(call(describe(), "isPurgeOnNoConsumers"))) {
+            throw new JMSException(
+                    "source queue " + name
+                            + " would lose its messages in an interruption; set purge-on-no-consumers to false on the source first",
                     ErrorCode.INVALID_ARGUMENT.name());
         }
         if ((int) query("getConsumerCount") > 0) {
@@ -84,7 +106,8 @@ final class ArtemisQueue implements SourceQueue {
     /** Looks at every message: one that has failed before can be anywhere in the queue. */
     private void survey() throws JMSException {
         redelivery.requireSpareAttempt(0);
-        hidden = (long) query("getMessageCount");
+        hidden =
+                (long) query("getMessageCount") - dueTimes.scheduledIn(coreName).size();
         Object browser = get(coreSession, "createConsumer", get(queue, "getSimpleAddress"), true);
         for (; hidden > 0; hidden--) {
             Object message = call(browser, "receiveImmediate");
@@ -119,6 +142,7 @@ final class ArtemisQueue implements SourceQueue {
     @Override
     public Optional<Received> receive(long timeoutMs) throws JMSException, IOException {
         if (consumer == null) {
+            releaseScheduled();
             consumer = session.createConsumer(queue);
         }
         Message message = consumer.receive(timeoutMs);
@@ -132,6 +156,9 @@ final class ArtemisQueue implements SourceQueue {
         }
         keepHiddenProperties(message, core, copy);
         keepOrigin(copy);
+        keepSendersId(copy);
+        copy.topic = String.valueOf(call(core, "getAddress"));
+        copy.delayedUntilMs = dueTimes.dueMsOf((long) get(core, "getMessageID"));
         requireWholeBody(message, core, copy);
         if (copy.bodyType == BodyType.OBJECT && (int) get(core, "getBodySize") > 0) {
             copy.bytes.write(serializedObject(message));
@@ -143,6 +170,27 @@ final class ArtemisQueue implements SourceQueue {
         unacknowledged.add(core);
         // JMSMessageID alone is optional, and copies of a message share it.
         return Optional.of(new Received(get(core, "getMessageID") + "/" + copy.timestampMs, copy));
+    }
+
+    /** The latest first, because Artemis puts each at the head of the queue. */
+    private void releaseScheduled() throws JMSException {
+        List<Long> scheduled = dueTimes.scheduledIn(coreName);
+        if (!scheduled.isEmpty()) {
+            try (ArtemisManagement management = new ArtemisManagement(connection)) {
+                for (int i = scheduled.size() - 1; i >= 0; i--) {
+                    management.call("queue." + coreName, "deliverScheduledMessage", scheduled.get(i));
+                }
+            }
+        }
+    }
+
+    /** Artemis gives a message from AMQP or OpenWire an ID of its own when a Core client reads it, and keeps the sender's in a property. */
+    private static void keepSendersId(PortableMessage copy) {
+        for (String name : List.of("NATIVE_MESSAGE_ID", "__HDR_MESSAGE_ID")) {
+            if (copy.properties.get(name) instanceof String id) {
+                copy.messageId = id;
+            }
+        }
     }
 
     /** The JMS API shows no reply address without a prefix, and no property whose name begins with JMS. */
@@ -184,25 +232,24 @@ final class ArtemisQueue implements SourceQueue {
         }
     }
 
-    /** The original queue of a multicast address is a subscription, so such a message names its topic. */
+    /** The original queue of a multicast address is a subscription, so such a message names its topic too. */
     private static void keepOrigin(PortableMessage copy) {
         boolean multicast = copy.properties.get("_AMQ_ORIG_ROUTING_TYPE") instanceof Byte type && type == MULTICAST;
         if (copy.properties.get(multicast ? "_AMQ_ORIG_ADDRESS" : "_AMQ_ORIG_QUEUE") instanceof String name) {
             copy.setOriginalDestination(!multicast, name);
+            if (multicast && copy.properties.get("_AMQ_ORIG_QUEUE") instanceof String queue) {
+                SubscriptionSpec spec = ArtemisSide.subscriptionOf(queue, true, false);
+                copy.properties.put(
+                        SubscriptionAddress.PROPERTY,
+                        new SubscriptionAddress(name, spec.clientId(), spec.name()).toString());
+            }
         }
     }
 
     /** The client reads the body into a field when it receives the message, and has no accessor for it. */
     private static byte[] serializedObject(Message message) throws JMSException {
-        Object original = JmsBridge.unwrap(message);
-        try {
-            Field data = original.getClass().getDeclaredField("data");
-            data.setAccessible(true);
-            if (data.get(original) instanceof byte[] bytes) {
-                return bytes;
-            }
-        } catch (ReflectiveOperationException e) {
-            throw JmsBridge.failure(e);
+        if (JmsBridge.read(message, "data") instanceof byte[] bytes) {
+            return bytes;
         }
         throw new JMSException("cannot read the body of source message " + message.getJMSMessageID());
     }
@@ -219,5 +266,10 @@ final class ArtemisQueue implements SourceQueue {
     @Override
     public boolean hasMessages() throws JMSException {
         return (long) query("getMessageCount") > 0;
+    }
+
+    @Override
+    public void close() throws JMSException {
+        connection.close();
     }
 }

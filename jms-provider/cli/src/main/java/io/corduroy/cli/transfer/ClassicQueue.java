@@ -1,51 +1,65 @@
 package io.corduroy.cli.transfer;
 
-import static io.corduroy.cli.transfer.JmsBridge.call;
-import static io.corduroy.cli.transfer.JmsBridge.get;
-
-import io.corduroy.protocol.message.BodyType;
-import io.corduroy.protocol.message.SenderProperties;
+import io.corduroy.protocol.destination.SubscriptionSpec;
 import io.corduroy.protocol.value.ErrorCode;
-import jakarta.jms.BytesMessage;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
-import jakarta.jms.MapMessage;
 import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;
-import jakarta.jms.ObjectMessage;
 import jakarta.jms.QueueBrowser;
 import jakarta.jms.Session;
-import java.io.ByteArrayInputStream;
-import java.io.DataInputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.io.UTFDataFormatException;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.Optional;
-import java.util.zip.InflaterInputStream;
 import org.jspecify.annotations.Nullable;
 
-/** A queue on ActiveMQ Classic. */
+/** A queue or durable subscription on ActiveMQ Classic. */
 final class ClassicQueue implements SourceQueue {
+    /** Tells whether a subscription has messages, which no browser can. */
+    interface Probe {
+        boolean hasMessages() throws JMSException;
+    }
+
+    private interface Opener {
+        MessageConsumer open() throws JMSException;
+    }
+
+    private final Connection connection;
     private final Session session;
-    private final String name;
-    private final byte[] buffer = new byte[1 << 16];
+    private final Opener opener;
+    private final Probe probe;
     private @Nullable MessageConsumer consumer;
 
     ClassicQueue(Connection connection, String name) throws JMSException {
         if (name.chars().anyMatch(each -> "*>,?".indexOf(each) >= 0)) {
             throw new JMSException(
-                    name + " is a pattern, a list or has options; name one queue, and run the command for each",
+                    name + " is a pattern, a list or has options; name one queue, or use --all",
                     ErrorCode.INVALID_ARGUMENT.name());
         }
-        this.name = name;
-        // By default the client dead-letters a message that it has received seven times.
-        call(get(connection, "getRedeliveryPolicy"), "setMaximumRedeliveries", -1);
+        this.connection = connection;
         session = connection.createSession(true, Session.SESSION_TRANSACTED);
+        opener = () -> session.createConsumer(
+                session.createQueue(name + "?consumer.exclusive=true&consumer.prefetchSize=100"));
+        // A browser also ends if its connection fails. Opening a second one then throws.
+        probe = () -> {
+            boolean found = browse(name);
+            return found || browse(name);
+        };
+    }
+
+    /** The connection has the subscription's client ID. */
+    ClassicQueue(Connection connection, Backlog subscription, Probe probe) throws JMSException {
+        this.connection = connection;
+        this.probe = probe;
+        session = connection.createSession(true, Session.SESSION_TRANSACTED);
+        opener = () -> subscribe(session, subscription);
+    }
+
+    /** With another topic, selector or noLocal than it has, Classic would delete the subscription's messages. */
+    static MessageConsumer subscribe(Session session, Backlog subscription) throws JMSException {
+        SubscriptionSpec spec = subscription.subscription().orElseThrow();
+        String selector = subscription.selector().isEmpty() ? null : subscription.selector();
+        return session.createDurableSubscriber(
+                session.createTopic(subscription.own()), spec.name(), selector, spec.noLocal());
     }
 
     @Override
@@ -56,86 +70,15 @@ final class ClassicQueue implements SourceQueue {
     @Override
     public Optional<Received> receive(long timeoutMs) throws JMSException, IOException {
         if (consumer == null) {
-            consumer = session.createConsumer(
-                    session.createQueue(name + "?consumer.exclusive=true&consumer.prefetchSize=100"));
+            consumer = opener.open();
         }
         Message message = consumer.receive(timeoutMs);
-        if (message == null) {
-            return Optional.empty();
-        }
-        if (JmsBridge.unwrap(message).getClass().getSimpleName().equals("ActiveMQBlobMessage")) {
-            throw new IOException(
-                    "source message " + message.getJMSMessageID() + " is a BlobMessage; move it to another queue");
-        }
-        Map<String, String> properties = undecodedStrings(get(message, "getProperties"));
-        Map<String, String> entries =
-                message instanceof MapMessage ? undecodedStrings(get(message, "getContentMap")) : Map.of();
-        PortableMessage copy = MessageCapture.withoutBinaryBody(message);
-        copy.properties.putAll(properties);
-        copy.map.putAll(entries);
-        if (call(message, "getGroupID") instanceof String group) {
-            copy.properties.put("JMSXGroupID", group);
-        }
-        if (get(message, "getGroupSequence") instanceof Integer sequence && sequence != 0) {
-            copy.properties.put("JMSXGroupSeq", sequence);
-        }
-        if (call(message, "getUserID") instanceof String user) {
-            copy.properties.putIfAbsent(SenderProperties.USER_ID, user);
-        }
-        if (copy.bodyType == BodyType.NONE
-                && call(message, "getContent") != null
-                && (int) get(get(message, "getContent"), "getLength") > 0) {
-            throw copy.cannotConvert("it has a body, but none of the types of JMS");
-        }
-        Object original = call(message, "getOriginalDestination");
-        if (original != null && !(boolean) get(original, "isComposite")) {
-            copy.setOriginalDestination(
-                    (boolean) get(original, "isQueue"),
-                    get(original, "getPhysicalName").toString());
-        }
-        if (message instanceof BytesMessage bytes) {
-            for (int length = bytes.readBytes(buffer); length > 0; length = bytes.readBytes(buffer)) {
-                copy.bytes.write(buffer, 0, length);
-            }
-        } else if (message instanceof ObjectMessage) {
-            copySerializedObject(message, copy.bytes);
-        }
-        return Optional.of(
-                new Received(get(get(message, "getMessageId"), "toProducerKey").toString(), copy));
-    }
-
-    /** The client writes these strings in modified UTF-8 but reads them as UTF-8, which corrupts emoji and NUL. */
-    private static Map<String, String> undecodedStrings(Object values) throws JMSException, IOException {
-        Map<String, String> strings = new LinkedHashMap<>();
-        for (var entry : ((Map<?, ?>) values).entrySet()) {
-            Object value = entry.getValue();
-            if (value != null && value.getClass().getSimpleName().equals("UTF8Buffer")) {
-                strings.put(entry.getKey().toString(), decode((byte[]) get(value, "toByteArray")));
-            }
-        }
-        return strings;
-    }
-
-    private static String decode(byte[] bytes) throws IOException {
-        byte[] prefixed = new byte[bytes.length + 2];
-        ByteBuffer.wrap(prefixed).putShort((short) bytes.length).put(bytes);
-        try {
-            return new DataInputStream(new ByteArrayInputStream(prefixed)).readUTF();
-        } catch (UTFDataFormatException e) {
-            return new String(bytes, StandardCharsets.UTF_8); // written by a client in another language
-        }
-    }
-
-    private static void copySerializedObject(Message message, OutputStream out) throws JMSException, IOException {
-        Object content = call(message, "getContent");
-        if (content == null) {
-            return;
-        }
-        InputStream stored = new ByteArrayInputStream(
-                (byte[]) get(content, "getData"), (int) get(content, "getOffset"), (int) get(content, "getLength"));
-        try (InputStream in = (boolean) get(message, "isCompressed") ? new InflaterInputStream(stored) : stored) {
-            in.transferTo(out);
-        }
+        return message == null
+                ? Optional.empty()
+                : Optional.of(new Received(
+                        JmsBridge.get(JmsBridge.get(message, "getMessageId"), "toProducerKey")
+                                .toString(),
+                        ClassicMessages.capture(message)));
     }
 
     @Override
@@ -143,16 +86,19 @@ final class ClassicQueue implements SourceQueue {
         session.commit();
     }
 
-    /** A browser also ends if its connection fails. Opening a second one then throws. */
     @Override
     public boolean hasMessages() throws JMSException {
-        boolean found = browse();
-        return found || browse();
+        return probe.hasMessages();
     }
 
-    private boolean browse() throws JMSException {
+    private boolean browse(String name) throws JMSException {
         try (QueueBrowser browser = session.createBrowser(session.createQueue(name))) {
             return browser.getEnumeration().hasMoreElements();
         }
+    }
+
+    @Override
+    public void close() throws JMSException {
+        connection.close();
     }
 }

@@ -1,6 +1,5 @@
 package io.corduroy.cli.transfer;
 
-import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSException;
 import java.io.IOException;
 import java.net.URL;
@@ -35,11 +34,11 @@ public final class ClientLibrary extends URLClassLoader {
         return super.findClass(name);
     }
 
-    /** Creates a factory that has a constructor for a URL. */
-    ConnectionFactory factory(String className, String url) throws JMSException {
+    /** Calls the public constructor that takes exactly the classes of the arguments. A JMS object is bridged. */
+    Object create(String className, Object... arguments) throws JMSException {
         try {
-            return (ConnectionFactory) JmsBridge.wrap(
-                    loadClass(className).getConstructor(String.class).newInstance(url));
+            Class<?>[] types = Stream.of(arguments).map(Object::getClass).toArray(Class<?>[]::new);
+            return JmsBridge.wrap(loadClass(className).getConstructor(types).newInstance(arguments));
         } catch (ReflectiveOperationException | LinkageError e) {
             throw JmsBridge.failure(e);
         }

@@ -23,6 +23,10 @@ import org.jspecify.annotations.Nullable;
 /** Reads export files one message at a time. White space and field order are free, and files may be concatenated. */
 public final class ExportReader {
     private static final String TRUNCATED = "the file is truncated: its end line is missing";
+    private static final String XML =
+            "it is XML, and not a file of \"message export\". Artemis' XML export is not needed:"
+                    + " \"corduroy migrate --all\" moves all messages from the running broker, scheduled ones too. If only the"
+                    + " export is left, load it into an empty broker with \"artemis data imp\" first";
     private static final JsonFactory JSON = JsonFactory.builder()
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
             .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
@@ -53,6 +57,9 @@ public final class ExportReader {
             return advance() ? Optional.of(message()) : Optional.empty();
         } catch (JsonProcessingException e) {
             String problem = e.getOriginalMessage();
+            if (!started && problem.startsWith("Unexpected character ('<'")) {
+                throw new IOException(XML, e);
+            }
             throw invalid(problem.contains("end-of-input") ? TRUNCATED : problem, e);
         } catch (CharacterCodingException e) {
             throw new IOException("the file is truncated, compressed or not in UTF-8", e);

@@ -72,11 +72,16 @@ final class FollowMode implements Migration.Observer {
         stopped.countDown();
         int result = status.completeOnTimeout(ExitCode.FAILED, STOP_TIMEOUT_S, TimeUnit.SECONDS)
                 .join();
-        if (result != ExitCode.OK) {
+        if (result == ExitCode.FAILED) {
             err.println("stopped while a broker was unavailable; run the command again to resume");
         }
         err.flush();
         Runtime.getRuntime().halt(result);
+    }
+
+    /** Waits a second, unless it is stopped earlier. */
+    void pause() throws InterruptedException {
+        boolean unused = stopped.await(1, TimeUnit.SECONDS);
     }
 
     long moved() {
@@ -90,7 +95,7 @@ final class FollowMode implements Migration.Observer {
     }
 
     @Override
-    public void onMoved(long count, long timestampMs) {
+    public synchronized void onMoved(long count, long timestampMs) {
         moved += count;
         long ageS = TimeUnit.MILLISECONDS.toSeconds(Math.max(0, System.currentTimeMillis() - timestampMs));
         report(timestampMs == 0 ? "more are arriving" : "the last was sent " + ageS + " s ago");
@@ -117,7 +122,7 @@ final class FollowMode implements Migration.Observer {
         }
     }
 
-    private void print(String line) {
+    void print(String line) {
         if (!line.equals(reported)) {
             reported = line;
             err.println(Instant.now().truncatedTo(ChronoUnit.SECONDS) + " " + Printable.line(line));

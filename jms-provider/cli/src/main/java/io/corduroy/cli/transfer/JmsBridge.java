@@ -10,6 +10,7 @@ import jakarta.jms.MapMessage;
 import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;
 import jakarta.jms.MessageEOFException;
+import jakarta.jms.MessageProducer;
 import jakarta.jms.ObjectMessage;
 import jakarta.jms.Queue;
 import jakarta.jms.QueueBrowser;
@@ -19,7 +20,9 @@ import jakarta.jms.TemporaryQueue;
 import jakarta.jms.TemporaryTopic;
 import jakarta.jms.TextMessage;
 import jakarta.jms.Topic;
+import jakarta.jms.TopicSubscriber;
 import java.lang.invoke.MethodType;
+import java.lang.reflect.Field;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -52,7 +55,10 @@ final class JmsBridge implements InvocationHandler {
             MethodType boxed = MethodType.methodType(void.class, method.getParameterTypes())
                     .wrap();
             for (int i = 0; i < arguments.size(); i++) {
-                if (!boxed.parameterType(i).isAssignableFrom(arguments.get(i))) {
+                boolean isNull = arguments.get(i) == Void.class;
+                if (isNull
+                        ? method.getParameterTypes()[i].isPrimitive()
+                        : !boxed.parameterType(i).isAssignableFrom(arguments.get(i))) {
                     return false;
                 }
             }
@@ -86,7 +92,9 @@ final class JmsBridge implements InvocationHandler {
                         ConnectionFactory.class,
                         Connection.class,
                         Session.class,
+                        MessageProducer.class,
                         MessageConsumer.class,
+                        TopicSubscriber.class,
                         QueueBrowser.class,
                         Destination.class,
                         Queue.class,
@@ -122,13 +130,15 @@ final class JmsBridge implements InvocationHandler {
     }
 
     /** Calls a public method, which need not be part of JMS. */
-    static @Nullable Object call(Object target, String name, Object... arguments) throws JMSException {
+    static @Nullable Object call(Object target, String name, @Nullable Object... arguments) throws JMSException {
         Object receiver = unwrap(target);
-        Object[] values = new Object[arguments.length];
+        @Nullable Object[] values = new Object[arguments.length];
         List<Class<?>> types = new ArrayList<>();
         for (int i = 0; i < values.length; i++) {
-            values[i] = unwrap(arguments[i]);
-            types.add(values[i].getClass());
+            Object given = arguments[i];
+            Object value = given == null ? null : unwrap(given);
+            values[i] = value;
+            types.add(value == null ? Void.class : value.getClass());
         }
         try {
             return METHODS.computeIfAbsent(new Signature(receiver.getClass(), name, types), Signature::find)
@@ -140,6 +150,33 @@ final class JmsBridge implements InvocationHandler {
         }
     }
 
+    /** A private field, for what the client has no accessor for. */
+    private static Field field(Object target, String name) throws JMSException {
+        try {
+            Field field = unwrap(target).getClass().getDeclaredField(name);
+            field.setAccessible(true);
+            return field;
+        } catch (NoSuchFieldException e) {
+            throw failure(e);
+        }
+    }
+
+    static @Nullable Object read(Object target, String field) throws JMSException {
+        try {
+            return field(target, field).get(unwrap(target));
+        } catch (IllegalAccessException e) {
+            throw failure(e);
+        }
+    }
+
+    static void write(Object target, String field, Object value) throws JMSException {
+        try {
+            field(target, field).set(unwrap(target), value);
+        } catch (IllegalAccessException e) {
+            throw failure(e);
+        }
+    }
+
     static JMSException failure(Throwable thrown) {
         Throwable cause = thrown instanceof InvocationTargetException call ? call.getTargetException() : thrown;
         if (is(cause.getClass(), MessageEOFException.class)) {
@@ -147,10 +184,10 @@ final class JmsBridge implements InvocationHandler {
         }
         JMSException failure = cause instanceof LinkageError || cause instanceof ReflectiveOperationException
                 ? new JMSException(
-                        "--client-jar must name the source's client and its dependencies: " + cause,
+                        "--client-jar must name the other broker's client and its dependencies: " + cause,
                         ErrorCode.INVALID_ARGUMENT.name())
                 : new JMSException(
-                        "source broker: " + cause + (cause.getCause() == null ? "" : ": " + cause.getCause()));
+                        "other broker: " + cause + (cause.getCause() == null ? "" : ": " + cause.getCause()));
         failure.initCause(cause);
         return failure;
     }

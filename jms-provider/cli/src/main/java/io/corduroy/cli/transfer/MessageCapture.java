@@ -7,6 +7,7 @@ import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationName.Kind;
 import io.corduroy.protocol.message.BodyType;
 import io.corduroy.protocol.message.EncodedMessage;
+import io.corduroy.protocol.routing.TopicPattern;
 import jakarta.jms.BytesMessage;
 import jakarta.jms.DeliveryMode;
 import jakarta.jms.Destination;
@@ -34,6 +35,9 @@ public final class MessageCapture {
     /** Copies a message of the Corduroy client. */
     public static PortableMessage ofCorduroy(Message message) throws JMSException, IOException {
         PortableMessage copy = withoutBinaryBody(message);
+        if (message.getJMSDestination() instanceof Topic topic && !TopicPattern.hasWildcard(topic.getTopicName())) {
+            copy.topic = topic.getTopicName();
+        }
         EncodedMessage.of(((CorduroyMessage) message).encode())
                 .correlationIdBytes()
                 .ifPresent(id -> copy.correlationId = id);

@@ -16,10 +16,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 
 /**
- * Moves a queue from another broker exactly once, without XA. Each batch is committed in Corduroy together with its
+ * Moves a queue or subscription between brokers exactly once, without XA. Each batch is committed at the target together with its
  * source IDs, and then acknowledged at the source. After a crash between the two steps the source redelivers the batch,
  * and the recorded IDs identify the messages to skip.
  */
@@ -44,14 +45,17 @@ public final class Migration {
     }
 
     private final SourceQueue source;
-    private final ResumableSender target;
+    private final TargetQueue target;
     private final String route;
     private final boolean propertiesAsText;
 
-    /** IDs that are stored in Corduroy and may still be at the source. */
+    /** IDs that are stored at the target and may still be at the source. */
     private final Set<String> inDoubt = new LinkedHashSet<>();
 
     private long lastTimestampMs;
+    private long wanted = Long.MAX_VALUE;
+    private long repeated;
+    private long changed;
 
     /**
      * Prepares a run.
@@ -59,7 +63,7 @@ public final class Migration {
      * @param route identifies the source broker and the target; an unfinished job must have the same
      * @param propertiesAsText whether char and byte[] properties become strings, instead of stopping the run
      */
-    public Migration(SourceQueue source, ResumableSender target, String route, boolean propertiesAsText) {
+    public Migration(SourceQueue source, TargetQueue target, String route, boolean propertiesAsText) {
         this.source = source;
         this.target = target;
         this.route =
@@ -81,6 +85,28 @@ public final class Migration {
             more = moveBatch(idleMs, Long.MAX_VALUE, moved);
         }
         return end();
+    }
+
+    /** Like {@link #run}, but also ends after a number of messages, or when it is stopped. */
+    void runAtMost(long count, long idleMs, boolean ignoreDelayed, LongConsumer moved, BooleanSupplier stopped)
+            throws JMSException, IOException {
+        begin(ignoreDelayed);
+        wanted = count;
+        boolean more = true;
+        while (more && !stopped.getAsBoolean()) {
+            more = moveBatch(idleMs, Long.MAX_VALUE, moved);
+        }
+        end();
+    }
+
+    /** How many messages it has removed from the source without sending them, because an earlier run had stored them. */
+    long repeated() {
+        return repeated;
+    }
+
+    /** How many of the committed messages had a property of an application turned into text. */
+    long changed() {
+        return changed;
     }
 
     /** Like {@link #run}, but moves messages as they arrive until the observer stops it. */
@@ -138,8 +164,9 @@ public final class Migration {
     private boolean moveBatch(long idleMs, long maxNs, LongConsumer moved) throws JMSException, IOException {
         Set<String> received = new HashSet<>();
         long sent = 0;
+        long converted = 0;
         long startNs = System.nanoTime();
-        while (!target.isFull() && (received.isEmpty() || System.nanoTime() - startNs < maxNs)) {
+        while (wanted > 0 && !target.isFull() && (received.isEmpty() || System.nanoTime() - startNs < maxNs)) {
             Optional<SourceQueue.Received> next = source.receive(received.isEmpty() ? idleMs : Math.min(idleMs, 100));
             if (next.isEmpty()) {
                 break;
@@ -147,9 +174,10 @@ public final class Migration {
             try (PortableMessage message = next.get().message()) {
                 String id = Printable.line(next.get().id());
                 received.add(id);
+                wanted--;
                 lastTimestampMs = message.timestampMs;
                 if (inDoubt.add(id)) {
-                    send(message);
+                    converted += send(message) ? 1 : 0;
                     sent++;
                 }
             }
@@ -159,7 +187,9 @@ public final class Migration {
         }
         commit();
         moved.accept(sent);
+        changed += converted;
         source.acknowledge();
+        repeated += Math.max(0, received.size() - sent);
         inDoubt.removeAll(received);
         return true;
     }
@@ -168,23 +198,32 @@ public final class Migration {
         target.commit(route + "\n" + String.join("\n", inDoubt));
     }
 
-    private void send(PortableMessage message) throws JMSException, IOException {
+    /** Returns whether an application's property was turned into text. */
+    private boolean send(PortableMessage message) throws JMSException, IOException {
+        boolean converted = false;
         for (var property : message.properties.entrySet()) {
             Object value = property.getValue();
             if (value instanceof byte[] || value instanceof Character) {
                 property.setValue(textOf(message, property.getKey(), value));
+                converted |= !isOfBroker(property.getKey());
             }
         }
         try {
             target.send(message);
+            return converted;
         } catch (IllegalArgumentException | MessageFormatException e) {
             throw message.cannotConvert(String.valueOf(e.getMessage()));
         }
     }
 
-    /** JMS has no char and byte[] properties. The source broker's own mean nothing to a consumer. */
+    /** The source broker's own properties mean nothing to a consumer. */
+    private static boolean isOfBroker(String property) {
+        return property.startsWith("_AMQ_") || property.startsWith("JMS_AMQP_") || property.startsWith("__HDR_");
+    }
+
+    /** JMS has no char and byte[] properties. */
     private String textOf(PortableMessage message, String name, Object value) throws IOException {
-        if (!propertiesAsText && !name.startsWith("_AMQ_") && !name.startsWith("JMS_AMQP_")) {
+        if (!propertiesAsText && !isOfBroker(name)) {
             throw new IOException("property " + name + " of source message " + message.messageId + " is a "
                     + (value instanceof byte[] ? "byte[]" : "char")
                     + "; add --properties-as-text to store it as a string");

@@ -3,6 +3,8 @@ package io.corduroy.cli.transfer;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.destination.Origin;
 import io.corduroy.protocol.message.BodyType;
+import io.corduroy.protocol.value.Times;
+import jakarta.jms.DeliveryMode;
 import jakarta.jms.Message;
 import java.io.Closeable;
 import java.io.IOException;
@@ -41,6 +43,10 @@ public final class PortableMessage implements Closeable {
     @Nullable
     DestinationName replyTo;
 
+    /** The topic that it was published to, if the source tells it. */
+    @Nullable
+    String topic;
+
     final Map<String, @Nullable Object> properties = new LinkedHashMap<>();
 
     /** Selects which of the following fields holds the body. */
@@ -55,10 +61,26 @@ public final class PortableMessage implements Closeable {
 
     PortableMessage() {}
 
+    int deliveryMode() {
+        return persistent ? DeliveryMode.PERSISTENT : DeliveryMode.NON_PERSISTENT;
+    }
+
+    /** What is left of its time to live, and at least 1; 0 if it never expires. */
+    long timeToLiveMs(long nowMs) {
+        return expirationMs == 0 ? 0 : Math.max(1, Times.until(nowMs, expirationMs));
+    }
+
     /** Records where a dead letter came from, so that {@code message retry} can return it. */
     void setOriginalDestination(boolean queue, String name) {
         DestinationName.Kind kind = queue ? DestinationName.Kind.QUEUE : DestinationName.Kind.TOPIC;
         properties.put(Origin.DESTINATION_PROPERTY, Origin.textOf(new DestinationName(kind, name)));
+    }
+
+    /** Writes its topic into a property, from which a wildcard subscriber gets it as the JMSDestination. */
+    public void keepTopic() {
+        if (topic != null) {
+            setOriginalDestination(false, topic);
+        }
     }
 
     /** The failure of a migration at this message, which stays at the source. */

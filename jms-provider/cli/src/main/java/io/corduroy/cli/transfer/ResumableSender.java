@@ -1,173 +1,115 @@
 package io.corduroy.cli.transfer;
 
+import io.corduroy.cli.command.DestinationArgument;
 import io.corduroy.client.AdminConnection;
 import io.corduroy.client.CorduroyDestination;
 import io.corduroy.client.message.CorduroyMessage;
-import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.admin.AdminColumn;
+import io.corduroy.protocol.routing.TopicPattern;
 import io.corduroy.protocol.value.ErrorCode;
-import io.corduroy.protocol.value.Times;
-import jakarta.jms.DeliveryMode;
 import jakarta.jms.Destination;
 import jakarta.jms.JMSException;
-import jakarta.jms.MessageConsumer;
 import jakarta.jms.MessageProducer;
 import jakarta.jms.Session;
-import jakarta.jms.TextMessage;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.Map;
-import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Sends messages in transactions that also record the progress of a job.
- *
- * <p>The progress is the only message of a queue named after the job. Each transaction consumes that message and sends
- * its successor, so a new run cannot read it before the last transaction of a killed run is decided. The job's name is
- * also the client ID, which excludes concurrent runs.
- */
-public final class ResumableSender {
-    private static final int BATCH_MESSAGES = 500;
-    private static final long BATCH_BYTES = 8 << 20;
-    private static final long PROGRESS_TIMEOUT_MS = 120_000;
+/** Sends messages to Corduroy in transactions that also record the {@linkplain ProgressQueue progress} of a job. */
+public final class ResumableSender implements TargetQueue {
+    static final int BATCH_MESSAGES = 500;
+    static final long BATCH_BYTES = 8 << 20;
 
     private final AdminConnection connection;
-    private final String progressQueue;
+    private final DestinationArgument named;
     private final Destination target;
     private final boolean keepDuplicates;
-    private final Session session;
+    private final ProgressQueue progress;
     private final MessageProducer producer;
-    private final MessageConsumer consumer;
-    private String progress;
     private int batchMessages;
     private long batchBytes;
-    private final DestinationName targetName;
     private @Nullable RingRoom room;
 
     /**
      * Starts or resumes a job.
      *
-     * @param connection not used before; the caller closes it
+     * @param connection not used before
      * @param job equal in all runs of the same job
      * @param keepDuplicates whether to rename duplicate IDs, so that the destination ignores them
      */
-    public ResumableSender(AdminConnection connection, String job, DestinationName target, boolean keepDuplicates)
+    public ResumableSender(AdminConnection connection, String job, DestinationArgument named, boolean keepDuplicates)
             throws JMSException {
         this.connection = connection;
-        this.target = CorduroyDestination.of(target);
-        this.targetName = target;
+        this.named = named;
         this.keepDuplicates = keepDuplicates;
-        progressQueue = "corduroy.transfer." + UUID.nameUUIDFromBytes(job.getBytes(StandardCharsets.UTF_8));
-        connection.setClientID(progressQueue);
-        session = connection.createSession(Session.SESSION_TRANSACTED);
-        session.createProducer(this.target).close(); // fails early if the target is unusable
-        producer = session.createProducer(null);
-        if (!openProgressQueue(connection, progressQueue)) {
-            producer.send(session.createQueue(progressQueue), session.createTextMessage(""));
-            session.commit();
+        connection.setClientID(ProgressQueue.nameOf(job));
+        target = CorduroyDestination.of(named.subscription().isPresent() ? inbox() : named.name());
+        try (Session session = connection.createSession()) {
+            session.createProducer(target).close(); // fails early if the target is unusable
         }
-        consumer = session.createConsumer(session.createQueue(progressQueue));
-        connection.start();
-        progress = receiveProgress();
+        progress = ProgressQueue.open(connection, ProgressQueue.nameOf(job));
+        producer = progress.session.createProducer(target);
     }
 
-    /** Creates the queue if necessary, and returns whether it has a message. */
-    private static boolean openProgressQueue(AdminConnection connection, String name) throws JMSException {
-        try {
-            return !"0"
-                    .equals(connection
-                            .administer(AdminVerb.QUEUE_STAT, Map.of("name", name))
-                            .get(0)
-                            .get("messages"));
-        } catch (JMSException e) {
-            if (ErrorCode.NOT_AUTHORIZED.name().equals(e.getErrorCode())) {
-                throw new JMSException(
-                        e.getMessage()
-                                + "; to store its progress, the command needs send,consume,manage on 'queue:corduroy.transfer.*'",
-                        e.getErrorCode(),
-                        e);
-            }
-            if (!ErrorCode.DESTINATION_UNKNOWN.name().equals(e.getErrorCode())) {
-                throw e;
-            }
+    private DestinationName inbox() throws JMSException {
+        Map<String, String> row = named.stat(connection);
+        if (AdminColumn.INBOX.textIn(row).isEmpty()) {
+            String why = row.getOrDefault(AdminColumn.DETAIL.key(), "the server is older than 0.9.0");
+            throw new JMSException(named + " takes no messages: " + why, ErrorCode.INVALID_ARGUMENT.name());
         }
-        connection.administer(
-                AdminVerb.QUEUE_CREATE,
-                Map.of(
-                        "name",
-                        name,
-                        "max-deliveries",
-                        "unlimited",
-                        "redelivery-delay",
-                        "0",
-                        "max-messages",
-                        "unlimited",
-                        "max-bytes",
-                        "unlimited"));
-        return false;
+        return new DestinationName(DestinationName.Kind.QUEUE, AdminColumn.INBOX.textIn(row));
     }
 
-    private String receiveProgress() throws JMSException {
-        if (consumer.receive(PROGRESS_TIMEOUT_MS) instanceof TextMessage message) {
-            return message.getText();
-        }
-        throw new JMSException("cannot read the progress from queue " + progressQueue + "; check for other consumers");
-    }
-
-    /** The value of the last commit; empty for a new job. */
+    @Override
     public String progress() {
-        return progress;
+        return progress.value();
     }
 
-    String progressQueue() {
-        return progressQueue;
+    @Override
+    public String progressQueue() {
+        return progress.name;
     }
 
-    /** Adds a message to the open transaction. An expired message expires again at once, by the target's policy. */
+    /** An expired message expires again at once, by the target's policy. */
+    @Override
     public void send(PortableMessage message) throws JMSException, IOException {
+        if (TopicPattern.isWildcardTopic(named.name())) {
+            message.keepTopic();
+        }
         CorduroyMessage built = MessageAssembly.build(message, target, keepDuplicates);
-
-        room = room == null ? RingRoom.of(connection, targetName) : room;
-
-        long timeToLiveMs = message.expirationMs == 0
-                ? 0
-                : Math.max(1, Times.until(System.currentTimeMillis(), message.expirationMs));
+        room = room == null ? RingRoom.of(connection, named.name()) : room;
         long nowMs = System.currentTimeMillis();
         producer.setDeliveryDelay(Math.max(nowMs, message.delayedUntilMs) - nowMs);
-        producer.send(
-                target,
-                built,
-                message.persistent ? DeliveryMode.PERSISTENT : DeliveryMode.NON_PERSISTENT,
-                message.priority,
-                timeToLiveMs);
-        producer.setDeliveryDelay(0); // it also sends the progress
+        producer.send(built, message.deliveryMode(), message.priority, message.timeToLiveMs(nowMs));
         batchMessages++;
         long chunkBytes = built.plainBytes() < message.bytes.lengthBytes() ? message.bytes.lengthBytes() : 0;
         batchBytes += built.plainBytes() + chunkBytes + RingRoom.HEAD_BYTES;
         room.require(batchMessages, batchBytes);
     }
 
-    /** Whether it is time to commit. */
+    @Override
     public boolean isFull() {
         return batchMessages >= BATCH_MESSAGES
                 || batchBytes >= BATCH_BYTES
                 || (room != null && room.isNearlyFilledBy(batchMessages, batchBytes));
     }
 
-    /** Stores the sent messages and the new progress atomically. */
+    @Override
     public void commit(String newProgress) throws JMSException {
-        producer.send(session.createQueue(progressQueue), session.createTextMessage(newProgress));
-        session.commit();
+        progress.commit(newProgress);
         batchMessages = 0;
         batchBytes = 0;
         room = null;
-        progress = receiveProgress();
     }
 
-    /** Deletes the progress of a job whose messages are all committed. */
+    @Override
     public void finish() throws JMSException {
-        session.close();
-        connection.administer(AdminVerb.QUEUE_DELETE, Map.of("name", progressQueue, "force", "true"));
+        progress.delete(connection);
+    }
+
+    @Override
+    public void close() throws JMSException {
+        connection.close();
     }
 }

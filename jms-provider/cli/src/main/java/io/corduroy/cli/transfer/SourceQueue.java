@@ -4,8 +4,8 @@ import jakarta.jms.JMSException;
 import java.io.IOException;
 import java.util.Optional;
 
-/** A queue on the broker that messages are migrated from. */
-public interface SourceQueue {
+/** A queue or subscription on the broker that messages are migrated from. */
+public interface SourceQueue extends AutoCloseable {
     /**
      * A message that is not acknowledged yet.
      *
@@ -27,4 +27,8 @@ public interface SourceQueue {
 
     /** Whether messages remain, including those that cannot be received now. */
     boolean hasMessages() throws JMSException;
+
+    /** Closes its connection. */
+    @Override
+    default void close() throws JMSException {}
 }

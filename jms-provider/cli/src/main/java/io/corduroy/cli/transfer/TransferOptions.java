@@ -18,7 +18,7 @@ public final class TransferOptions {
 
     public ResumableSender open(AdminConnection connection, String job, DestinationArgument target)
             throws JMSException {
-        return new ResumableSender(connection, job, target.name(), keepDuplicates);
+        return new ResumableSender(connection, job, target, keepDuplicates);
     }
 
     static boolean isDuplicate(Throwable cause) {

@@ -28,6 +28,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 @NullMarked
 @Tag("slow")
 class ExportImportTest extends TransferFixture {
+    @Test
+    void theXmlExportOfArtemisIsRecognized() throws IOException {
+        Path file = Files.writeString(directory.resolve("export.xml"), "<?xml version=\"1.0\"?>\n<activemq-journal/>");
+
+        assertThat(run(2, "message", "import", "xml", file)).contains("it is XML", "migrate --all");
+    }
+
     private static final Path GOLDEN = Path.of("src/test/resources/golden/export-1.jsonl");
 
     @Test

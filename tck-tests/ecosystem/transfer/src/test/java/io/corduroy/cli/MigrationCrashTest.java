@@ -3,6 +3,7 @@ package io.corduroy.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.corduroy.cli.command.DestinationArgument;
 import io.corduroy.cli.transfer.MessageCapture;
 import io.corduroy.cli.transfer.Migration;
 import io.corduroy.cli.transfer.ResumableSender;
@@ -10,7 +11,6 @@ import io.corduroy.cli.transfer.SourceQueue;
 import io.corduroy.client.AdminConnection;
 import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.harness.Delay;
-import io.corduroy.protocol.DestinationName;
 import jakarta.jms.JMSException;
 import jakarta.jms.MessageConsumer;
 import java.io.IOException;
@@ -80,8 +80,7 @@ class MigrationCrashTest extends TransferFixture {
         };
 
         try (AdminConnection target = (AdminConnection) new CorduroyConnectionFactory(url).createConnection()) {
-            ResumableSender sender = new ResumableSender(
-                    target, "steady", new DestinationName(DestinationName.Kind.QUEUE, "steady"), false);
+            ResumableSender sender = new ResumableSender(target, "steady", DestinationArgument.parse("steady"), false);
             assertThat(new Migration(source, sender, "a", false).follow(false, untilIdle))
                     .isTrue();
         }
@@ -92,8 +91,7 @@ class MigrationCrashTest extends TransferFixture {
 
     private static boolean migrate(String queue, String route, Source source) throws JMSException, IOException {
         try (AdminConnection target = (AdminConnection) new CorduroyConnectionFactory(url).createConnection()) {
-            ResumableSender sender =
-                    new ResumableSender(target, queue, new DestinationName(DestinationName.Kind.QUEUE, queue), false);
+            ResumableSender sender = new ResumableSender(target, queue, DestinationArgument.parse(queue), false);
             return new Migration(source, sender, route, false).run(1, false, count -> {});
         }
     }

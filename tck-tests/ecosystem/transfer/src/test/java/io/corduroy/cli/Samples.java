@@ -112,7 +112,7 @@ public final class Samples {
         };
     }
 
-    static void verify(Message message, int n) throws JMSException {
+    public static void verify(Message message, int n) throws JMSException {
         assertThat(message.getJMSCorrelationID()).isEqualTo("c" + n);
         for (var value : VALUES.entrySet()) {
             assertThat(message.getObjectProperty(value.getKey())).isEqualTo(value.getValue());

@@ -301,7 +301,7 @@ public class MigrateTest extends TransferFixture {
         }
 
         for (String name : List.of("events::billing.invoices", "billing.invoices")) {
-            assertThat(run(2, command(name, "artemis", from).toArray())).contains("subscription");
+            assertThat(run(2, command(name, "artemis", from).toArray())).contains("subscription", "--all");
         }
 
         List<String> toQueue = command("billing.invoices", "artemis", from);
