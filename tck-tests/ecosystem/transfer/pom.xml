@@ -63,6 +63,13 @@
             <artifactId>qpid-jms-client</artifactId>
             <scope>test</scope>
         </dependency>
+        <!-- Artemis' OpenWire listener would bring the client for javax.jms. -->
+        <dependency>
+            <groupId>org.apache.activemq</groupId>
+            <artifactId>activemq-client</artifactId>
+            <version>${activemq.version}</version>
+            <scope>test</scope>
+        </dependency>
         <dependency>
             <groupId>org.apache.activemq</groupId>
             <artifactId>activemq-stomp</artifactId>
