@@ -6,6 +6,7 @@ import io.corduroy.protocol.destination.Origin;
 import io.corduroy.protocol.value.InvalidArgumentException;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.MatchResult;
@@ -52,7 +53,7 @@ public final class ForeignSelector {
             QUOTED + "|" + APART.formatted("(?:(_AMQ_GROUP_ID)|_AMQ_ORIG_(ADDRESS|QUEUE)\\s*+=\\s*+'([^']*+)'(?!'))"));
 
     /** Any other name may be that of an application's own property. */
-    private static final Pattern RESERVED = Pattern.compile("_?AMQ|JMS|dlq");
+    private static final List<String> RESERVED = List.of("AMQ", "_AMQ", "JMS", "dlq");
 
     private static final String DELIVERY_COUNT = "JMSXDeliveryCount";
 
@@ -127,6 +128,9 @@ public final class ForeignSelector {
 
     /** Why a selector is refused, if it has a name that {@link #translated} leaves without a value. */
     public static Optional<String> problemOf(String selector) {
+        if (!selector.contains(ANNOTATION) && RESERVED.stream().noneMatch(selector::contains)) {
+            return Optional.empty();
+        }
         return WORD.matcher(STORED.matcher(selector)
                         .replaceAll(found -> found.group().startsWith("_") ? " " : "$0"))
                 .results()
@@ -158,8 +162,7 @@ public final class ForeignSelector {
             return Optional.of("a selector cannot use an AMQP annotation; use an application property");
         }
         return alternativeTo(word)
-                .filter(advice ->
-                        !TO_JMS.containsKey(word) && RESERVED.matcher(word).lookingAt())
+                .filter(advice -> !TO_JMS.containsKey(word) && RESERVED.stream().anyMatch(word::startsWith))
                 .map(advice -> "Corduroy gives " + word + " no value in a selector; " + advice + ", or write \"" + word
                         + "\" in double quotes for a property that the sender has set");
     }
