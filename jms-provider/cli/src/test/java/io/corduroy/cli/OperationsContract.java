@@ -161,7 +161,7 @@ abstract class OperationsContract {
         run("queue", "delete", "deleted");
         ids.remove("deleted");
 
-        assertThat(retry("dry-run", "true")).contains("a 2 0", "b 2 0", "c 2 0", "topic://news 0 2");
+        assertThat(retry("dry-run", "true")).contains("a 2 0", "b 2 0", "c 2 0", "subscription:news//archive 2 0");
         assertThat(diagnose("DLQ")).containsExactly("no-consumer 11");
         assertThat(retry("selector", "n = 0")).contains("a 1 0", "b 1 0", "c 1 0");
         assertThat(retry("only-to", "b")).containsExactly("b 1 0");
@@ -170,7 +170,7 @@ abstract class OperationsContract {
         assertThat(retry("limit", "1")).filteredOn(row -> row.endsWith(" 1 0")).hasSize(1);
         run("message", "retry", "DLQ");
 
-        assertThat(diagnose("DLQ")).containsExactly("no-consumer 5");
+        assertThat(diagnose("DLQ")).containsExactly("no-consumer 3");
         assertThat(table(AdminVerb.QUEUE_LIST, Map.of("pattern", "deleted"))).isEmpty();
         for (Map.Entry<String, List<String>> queue : ids.entrySet()) {
             MessageConsumer consumer = session.createConsumer(session.createQueue(queue.getKey()));

@@ -15,6 +15,7 @@ import io.corduroy.log.RecordBatch;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.destination.Origin;
 import io.corduroy.protocol.destination.SubscriptionAddress;
+import io.corduroy.protocol.routing.TopicPattern;
 import io.corduroy.protocol.value.LaneRange;
 import io.corduroy.selector.Selector;
 import java.util.ArrayList;
@@ -287,10 +288,15 @@ final class MessageRemoval implements IncrementalTasks.SteppedTask, Dispatcher.R
         return message.value(SubscriptionAddress.PROPERTY) instanceof String text
                         && text.length() <= DestinationName.MAX_NAME_LENGTH
                 ? SubscriptionAddress.parse(text)
-                        .filter(address -> address.covers(origin.destination()))
+                        .filter(address -> covers(address.topicName(), origin.destination()))
                         .map(address -> new Origin(address.toString(), ""))
                         .orElse(origin)
                 : origin;
+    }
+
+    private static boolean covers(DestinationName topic, String origin) {
+        return origin.equals(Origin.textOf(topic))
+                || (TopicPattern.isWildcardTopic(topic) && !origin.startsWith("queue://"));
     }
 
     /** A dead letter that was migrated or imported has not moved here, and names its origin in a property. */

@@ -15,6 +15,9 @@ import java.util.Objects;
 /** Calls Artemis' management operations with messages. It needs the {@code manage} permission. */
 final class ArtemisManagement implements AutoCloseable {
     private static final long TIMEOUT_MS = 120_000;
+    private static final int LIST_ATTEMPTS = 5;
+
+    private static final String REFUSED = "OPERATION_FAILED";
 
     private final Session session;
     private final MessageProducer requests;
@@ -34,6 +37,11 @@ final class ArtemisManagement implements AutoCloseable {
      * @param resource {@code broker} or {@code queue.NAME}
      */
     String call(String resource, String operation, Object... arguments) throws JMSException {
+        return String.valueOf(result(resource, operation, arguments));
+    }
+
+    /** Returns the result as a {@link JsonTree}. */
+    Object result(String resource, String operation, Object... arguments) throws JMSException {
         Message request = session.createTextMessage(JsonTree.format(List.of(arguments)));
         request.setStringProperty("_AMQ_ResourceName", resource);
         request.setStringProperty("_AMQ_OperationName", operation);
@@ -44,19 +52,25 @@ final class ArtemisManagement implements AutoCloseable {
         }
         String text = Objects.requireNonNullElse(reply.getText(), "[]");
         if (!reply.getBooleanProperty("_AMQ_OperationSucceeded")) {
-            throw new JMSException("the management operation " + operation + " has failed on Artemis: " + text);
+            throw new JMSException(
+                    "the management operation " + operation + " has failed on Artemis: " + text, REFUSED);
         }
-        return JsonTree.items(JsonTree.parse(text)).stream()
-                .findFirst()
-                .map(String::valueOf)
-                .orElse("");
+        return JsonTree.items(JsonTree.parse(text)).stream().findFirst().orElse("");
     }
 
-    /** The rows of {@code listQueues} or {@code listAddresses}. */
+    /** The rows of {@code listQueues} or {@code listAddresses}. These fail if a queue is deleted while they run. */
     List<Object> list(String operation) throws JMSException {
         String all = JsonTree.format(Map.of("field", "", "operation", "", "value", ""));
-        return JsonTree.items(
-                JsonTree.field(JsonTree.parse(call("broker", operation, all, 1, Integer.MAX_VALUE)), "data"));
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return JsonTree.items(
+                        JsonTree.field(JsonTree.parse(call("broker", operation, all, 1, Integer.MAX_VALUE)), "data"));
+            } catch (JMSException e) {
+                if (attempt == LIST_ATTEMPTS || !REFUSED.equals(e.getErrorCode())) {
+                    throw e;
+                }
+            }
+        }
     }
 
     @Override

@@ -17,11 +17,15 @@ import jakarta.jms.Queue;
 import jakarta.jms.Session;
 import jakarta.jms.StreamMessage;
 import java.io.IOException;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A queue on Artemis. */
@@ -35,6 +39,14 @@ final class ArtemisQueue implements SourceQueue {
     private final Connection connection;
     private final DueTimes dueTimes;
     private final String coreName;
+    private final Map<String, String> subscriptions;
+
+    /** Whether a new message can push out another, as in a ring or a last-value queue. */
+    private final boolean evicts;
+
+    /** The scheduled messages that are not released yet, earliest first. */
+    private final Deque<Long> scheduled;
+
     private final Session session;
     private final Object coreSession;
     private final Queue queue;
@@ -48,17 +60,21 @@ final class ArtemisQueue implements SourceQueue {
     /**
      * @param statedAttempts the max-delivery-attempts to assume if the broker does not report it
      * @param hasChosenTarget whether an existing queue or subscription gets the messages
+     * @param subscriptions what Corduroy calls the subscriptions that a dead letter may name, by the name of their queue
      */
     ArtemisQueue(
             Connection connection,
             String name,
             Optional<Integer> statedAttempts,
             boolean hasChosenTarget,
-            DueTimes dueTimes)
+            DueTimes dueTimes,
+            Map<String, String> subscriptions)
             throws JMSException {
         this.connection = connection;
         this.dueTimes = dueTimes;
+        this.subscriptions = subscriptions;
         coreName = CoreNames.queueOf(name);
+        scheduled = new ArrayDeque<>(dueTimes.scheduledIn(coreName));
         session = connection.createSession(false, INDIVIDUAL_ACKNOWLEDGE);
         coreSession = get(session, "getCoreSession");
         queue = session.createQueue(name);
@@ -89,6 +105,9 @@ final class ArtemisQueue implements SourceQueue {
                     "source queue " + name + " has consumers; stop them, or wait until their connections time out",
                     ErrorCode.IN_USE.name());
         }
+        evicts = Boolean.TRUE.equals(call(describe(), "isLastValue"))
+                || call(describe(), "getLastValueKey") != null
+                || (call(describe(), "getRingSize") instanceof Long size && size >= 0);
         redelivery = ArtemisDeliveryLimit.query(connection, query("getAddress").toString(), statedAttempts);
         if (redelivery.isLimited() || redelivery.mayDelay) {
             survey();
@@ -106,8 +125,7 @@ final class ArtemisQueue implements SourceQueue {
     /** Looks at every message: one that has failed before can be anywhere in the queue. */
     private void survey() throws JMSException {
         redelivery.requireSpareAttempt(0);
-        hidden =
-                (long) query("getMessageCount") - dueTimes.scheduledIn(coreName).size();
+        hidden = (long) query("getMessageCount") - scheduled.size();
         Object browser = get(coreSession, "createConsumer", get(queue, "getSimpleAddress"), true);
         for (; hidden > 0; hidden--) {
             Object message = call(browser, "receiveImmediate");
@@ -142,10 +160,15 @@ final class ArtemisQueue implements SourceQueue {
     @Override
     public Optional<Received> receive(long timeoutMs) throws JMSException, IOException {
         if (consumer == null) {
-            releaseScheduled();
+            release(evicts ? 0 : scheduled.size());
             consumer = session.createConsumer(queue);
         }
-        Message message = consumer.receive(timeoutMs);
+        Message message = null;
+        if (!scheduled.isEmpty() && unacknowledged.isEmpty()) {
+            message = consumer.receiveNoWait();
+            release(message == null ? 1 : 0); // alone in the queue, it pushes out nothing
+        }
+        message = message == null ? consumer.receive(timeoutMs) : message;
         if (message == null) {
             return Optional.empty();
         }
@@ -172,13 +195,13 @@ final class ArtemisQueue implements SourceQueue {
         return Optional.of(new Received(get(core, "getMessageID") + "/" + copy.timestampMs, copy));
     }
 
-    /** The latest first, because Artemis puts each at the head of the queue. */
-    private void releaseScheduled() throws JMSException {
-        List<Long> scheduled = dueTimes.scheduledIn(coreName);
-        if (!scheduled.isEmpty()) {
+    /** Releases the earliest scheduled messages. The last of them goes first, because Artemis puts each at the head of the queue. */
+    private void release(int count) throws JMSException {
+        List<Long> ids = Stream.generate(scheduled::remove).limit(count).toList();
+        if (!ids.isEmpty()) {
             try (ArtemisManagement management = new ArtemisManagement(connection)) {
-                for (int i = scheduled.size() - 1; i >= 0; i--) {
-                    management.call("queue." + coreName, "deliverScheduledMessage", scheduled.get(i));
+                for (int i = ids.size() - 1; i >= 0; i--) {
+                    management.call("queue." + coreName, "deliverScheduledMessage", ids.get(i));
                 }
             }
         }
@@ -233,7 +256,7 @@ final class ArtemisQueue implements SourceQueue {
     }
 
     /** The original queue of a multicast address is a subscription, so such a message names its topic too. */
-    private static void keepOrigin(PortableMessage copy) {
+    private void keepOrigin(PortableMessage copy) {
         boolean multicast = copy.properties.get("_AMQ_ORIG_ROUTING_TYPE") instanceof Byte type && type == MULTICAST;
         if (copy.properties.get(multicast ? "_AMQ_ORIG_ADDRESS" : "_AMQ_ORIG_QUEUE") instanceof String name) {
             copy.setOriginalDestination(!multicast, name);
@@ -241,7 +264,8 @@ final class ArtemisQueue implements SourceQueue {
                 SubscriptionSpec spec = ArtemisSide.subscriptionOf(queue, true, false);
                 copy.properties.put(
                         SubscriptionAddress.PROPERTY,
-                        new SubscriptionAddress(name, spec.clientId(), spec.name()).toString());
+                        subscriptions.getOrDefault(
+                                queue, new SubscriptionAddress(name, spec.clientId(), spec.name()).toString()));
             }
         }
     }

@@ -2,24 +2,20 @@ package io.corduroy.cli.transfer;
 
 import io.corduroy.artemis.message.CoreNames;
 import io.corduroy.artemis.message.FilterConverter;
-import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.destination.SubscriptionAddress;
 import io.corduroy.protocol.destination.SubscriptionSpec;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
-import jakarta.jms.Message;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Artemis as one side of a move. It lists and creates with management messages. */
-final class ArtemisSide implements BrokerSide.Source, BrokerSide.Target, ForeignSender.Dialect, AutoCloseable {
+/** Artemis as the source of a move, and the management connection that {@link ArtemisTarget} uses too. */
+final class ArtemisSide implements BrokerSide.Source, AutoCloseable {
     /** How the JMS client ends the filter of a noLocal subscription. */
     private static final Pattern NO_LOCAL = Pattern.compile("(?:^| AND )__AMQ_CID<>'[^']*'$");
 
@@ -37,12 +33,18 @@ final class ArtemisSide implements BrokerSide.Source, BrokerSide.Target, Foreign
 
     private boolean hasUnstoredTimes;
 
+    /** The rows of the last list, by the queue's name. */
+    private final Map<String, Object> listed = new HashMap<>();
+
+    /** What Corduroy calls each subscription, by the name of its queue. */
+    private final Map<String, String> subscriptions = new HashMap<>();
+
     /** Null before the first call, and after a failure. */
     private @Nullable Connection connection;
 
     private @Nullable ArtemisManagement management;
 
-    private interface Calls<T> {
+    interface Calls<T> {
         T on(ArtemisManagement management) throws JMSException;
     }
 
@@ -58,7 +60,7 @@ final class ArtemisSide implements BrokerSide.Source, BrokerSide.Target, Foreign
         this.statedAttempts = statedAttempts;
     }
 
-    private synchronized <T> T manage(Calls<T> calls) throws JMSException {
+    synchronized <T> T manage(Calls<T> calls) throws JMSException {
         try {
             if (management == null) {
                 connection = broker.connect("", open -> open);
@@ -95,9 +97,18 @@ final class ArtemisSide implements BrokerSide.Source, BrokerSide.Target, Foreign
                     all.add(Backlog.ofTopic(name, Backlog.Counts.NONE));
                 }
             }
-            management.list("listQueues").forEach(queue -> backlogOf(queue).ifPresent(all::add));
+            listed.clear();
+            for (Object queue : management.list("listQueues")) {
+                listed.put(JsonTree.text(queue, "name"), queue);
+                backlogOf(queue).ifPresent(all::add);
+            }
             return all;
         });
+    }
+
+    /** A queue's row in the last list. */
+    Optional<Object> listed(String queue) {
+        return Optional.ofNullable(listed.get(queue));
     }
 
     private static boolean isOwn(String address) {
@@ -138,9 +149,10 @@ final class ArtemisSide implements BrokerSide.Source, BrokerSide.Target, Foreign
         String selector = FilterConverter.toSelector(noLocal.replaceFirst(""), true);
         Backlog shared = Backlog.ofSubscription(own, address, subscriptionOf(name, true, isNoLocal), selector, counts);
         boolean hasClientId = !shared.subscription().orElseThrow().clientId().isEmpty();
-        boolean hasOneConsumer = JsonTree.number(queue, "maxConsumers") == 1;
-        if (!hasClientId && hasOneConsumer && UNESCAPED_DOT.matcher(name).find()) {
-            // An AMQP client has created it, and Artemis does not escape the dots of those.
+        if (!hasClientId
+                && !name.endsWith(":global")
+                && UNESCAPED_DOT.matcher(name).find()) {
+            // An operator has named it, or an AMQP client, whose dots Artemis does not escape.
             SubscriptionSpec unknown =
                     new SubscriptionSpec(SubscriptionSpec.Kind.UNSHARED_DURABLE, "", name, isNoLocal);
             return Backlog.ofSubscription(own, address, unknown, selector, counts);
@@ -160,15 +172,14 @@ final class ArtemisSide implements BrokerSide.Source, BrokerSide.Target, Foreign
         return new SubscriptionSpec(kind, named.clientId(), named.name(), noLocal && !shared);
     }
 
-    // As the source
-
     @Override
     public String address() {
         return broker.address();
     }
 
     @Override
-    public void prepare(List<Backlog> backlogs) throws JMSException {
+    public void prepare(List<Backlog> backlogs, Map<Backlog, Backlog> counterparts) throws JMSException {
+        counterparts.forEach((here, there) -> subscriptions.put(CoreNames.queueOf(here.own()), there.label()));
         manage(management -> {
             if (dueTimesJob.isEmpty()) {
                 String job = "due times of " + management.call("broker", "getNodeID");
@@ -194,7 +205,9 @@ final class ArtemisSide implements BrokerSide.Source, BrokerSide.Target, Foreign
     @Override
     public SourceQueue open(Backlog backlog) throws JMSException {
         return broker.connect(
-                "", connection -> new ArtemisQueue(connection, backlog.own(), statedAttempts, true, dueTimes));
+                "",
+                connection ->
+                        new ArtemisQueue(connection, backlog.own(), statedAttempts, true, dueTimes, subscriptions));
     }
 
     @Override
@@ -203,107 +216,6 @@ final class ArtemisSide implements BrokerSide.Source, BrokerSide.Target, Foreign
         if (!dueTimesJob.isEmpty()
                 && (isEmpty || dueTimes.format(System.currentTimeMillis()).isEmpty())) {
             corduroy.deleteProgress(dueTimesJob);
-        }
-    }
-
-    // As the target
-
-    @Override
-    public Backlog counterpartOf(Backlog source, Optional<Backlog> present, List<Backlog> all) {
-        String address = source.isWildcard() ? source.name().replace('>', '#') : source.name();
-        String own = source.subscription()
-                .map(spec -> address + "::" + CoreNames.queueOf(spec.clientId(), spec.name()))
-                .orElse(address);
-        if (source.isWildcard() && address.contains(",")) {
-            return source.as("").blockedIf(true, "Artemis has no subscription to a list of topics");
-        }
-        return present.map(found -> found.as(found.own()))
-                .orElse(source.as(own))
-                .blockedIf(
-                        source.isWildcard(),
-                        "Artemis cannot deliver to one wildcard subscription; let its subscriber empty it");
-    }
-
-    @Override
-    public void create(Backlog counterpart) throws JMSException {
-        if (!counterpart.isQueue() && counterpart.subscription().isEmpty()) {
-            manage(management -> management.call("broker", "createAddress", counterpart.own(), "MULTICAST"));
-            return;
-        }
-        String name = CoreNames.queueOf(counterpart.own());
-        Map<String, Object> queue = new TreeMap<>(Map.of("name", name, "durable", true, "auto-create-address", true));
-        queue.put(
-                "address",
-                counterpart.isQueue()
-                        ? name
-                        : counterpart.own().substring(0, counterpart.own().indexOf("::")));
-        queue.put("routing-type", counterpart.isQueue() ? "ANYCAST" : "MULTICAST");
-        counterpart
-                .subscription()
-                .map(spec -> FilterConverter.toFilter(counterpart.selector(), spec, true))
-                .filter(filter -> !filter.isEmpty())
-                .ifPresent(filter -> queue.put("filter-string", filter));
-        manage(management -> management.call("broker", "createQueue", JsonTree.format(queue)));
-    }
-
-    /** A send to {@code topic::queue} would keep that as the JMSDestination, so it routes by the queue's ID, as Artemis' own import does. */
-    @Override
-    public TargetQueue open(Backlog counterpart, String job) throws JMSException {
-        if (counterpart.isQueue()) {
-            return ForeignSender.open(broker, this, counterpart, Map.of(), job);
-        }
-        long id = Long.parseLong(
-                manage(management -> management.call("queue." + CoreNames.queueOf(counterpart.own()), "getID")));
-        byte[] ids = ByteBuffer.allocate(Long.BYTES).putLong(id).array();
-        return ForeignSender.open(broker, this, counterpart, Map.of("_AMQ_ROUTE_TO", ids), job);
-    }
-
-    @Override
-    public boolean openProgressQueue(String name) throws JMSException {
-        Map<String, Object> queue = Map.of(
-                "name", name, "address", name, "routing-type", "ANYCAST", "durable", true, "auto-create-address", true);
-        return manage(management -> {
-            management.call("broker", "createQueue", JsonTree.format(queue), true);
-            return !management.call("queue." + name, "getMessageCount").equals("0");
-        });
-    }
-
-    @Override
-    public void deleteQueue(String name) throws JMSException {
-        manage(management -> management.call("broker", "deleteAddress", name, true));
-    }
-
-    /** The JMS API accepts only Java identifiers as names. */
-    @Override
-    public void setProperty(Message message, String name, @Nullable Object value) throws JMSException {
-        JmsBridge.call(JmsBridge.get(message, "getCoreMessage"), "putObjectProperty", name, value);
-    }
-
-    @Override
-    public void setSerializedObject(Message message, byte[] bytes) throws JMSException {
-        JmsBridge.write(message, "data", bytes);
-    }
-
-    @Override
-    public void setDueTime(Message message, long dueMs, long nowMs) throws JMSException {
-        setProperty(message, "_AMQ_SCHED_DELIVERY", dueMs);
-    }
-
-    @Override
-    public void setOrigin(Message message, DestinationName origin, Optional<SubscriptionAddress> subscription)
-            throws JMSException {
-        boolean ofQueue = origin.kind().isQueue();
-        setProperty(message, "_AMQ_ORIG_ADDRESS", origin.name());
-        setProperty(message, "_AMQ_ORIG_ROUTING_TYPE", (byte) (ofQueue ? 1 : 0));
-        if (ofQueue || subscription.isPresent()) {
-            setProperty(
-                    message,
-                    "_AMQ_ORIG_QUEUE",
-                    ofQueue
-                            ? origin.name()
-                            : CoreNames.queueOf(
-                                    subscription.get().clientId(),
-                                    subscription.get().name()));
         }
     }
 }

@@ -58,6 +58,17 @@ record Backlog(
         return name.contains(",") || TopicPattern.hasWildcard(name);
     }
 
+    /** Whether what is sent to a name reaches a destination, which may be a pattern. */
+    static boolean covers(String destination, String name) {
+        try {
+            return destination.equals(name)
+                    || (isPattern(destination)
+                            && TopicPattern.parse(destination).matches(name));
+        } catch (InvalidArgumentException e) {
+            return true; // the other broker may read it
+        }
+    }
+
     /** Keeps an earlier obstacle. */
     Backlog blockedIf(boolean condition, String why) {
         return condition && obstacle.isEmpty()
@@ -112,7 +123,7 @@ record Backlog(
     boolean matchesAny(List<String> patterns) {
         return patterns.stream()
                 .map(NamePattern::of)
-                .anyMatch(pattern -> Stream.of(label(), name(), (isQueue() ? "queue:" : "topic:") + name())
+                .anyMatch(pattern -> Stream.of(label(), own, name(), (isQueue() ? "queue:" : "topic:") + name())
                         .anyMatch(pattern::matches));
     }
 }

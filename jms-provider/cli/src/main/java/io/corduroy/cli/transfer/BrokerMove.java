@@ -37,11 +37,12 @@ final class BrokerMove {
     private final BrokerSide.Target to;
     private final Options options;
 
-    /** By key. They outlive a lost connection. */
+    /** By the label and the source's own name. They outlive a lost connection. */
     private final Map<String, MoveAccount> accounts;
 
     private List<Backlog> atSource = List.of();
     private Set<String> progressQueues = Set.of();
+    private final Map<Backlog, Backlog> counterparts = new HashMap<>();
 
     BrokerMove(BrokerSide.Source from, BrokerSide.Target to, Options options, Map<String, MoveAccount> accounts) {
         this.from = from;
@@ -66,19 +67,40 @@ final class BrokerMove {
                 .toList();
         // Artemis can delete a queue once it is empty.
         accounts.values().forEach(each -> each.source = each.source.with(Backlog.Counts.NONE));
-        for (Backlog source : atSource.stream().filter(options.selection()).toList()) {
+        counterparts.clear();
+        Map<String, MoveAccount> byTarget = new HashMap<>();
+        for (Backlog source : atSource) {
             Optional<Backlog> existing =
                     Optional.ofNullable(present.getOrDefault(source.label(), present.get(source.key())));
+            if (source.subscription().isPresent()) {
+                counterparts.put(source, existing.orElse(source));
+            }
+            if (!options.selection().test(source)) {
+                continue;
+            }
             Backlog target = to.counterpartOf(source, existing, subscriptions);
-            MoveAccount account = accounts.computeIfAbsent(source.label(), any -> new MoveAccount(source, target));
+            MoveAccount account = accounts.computeIfAbsent(
+                    source.label() + "\n" + source.own(), any -> new MoveAccount(source, target));
             account.source = source;
             account.target = target;
             account.exists = existing.isPresent();
+            MoveAccount other = byTarget.put(target.label(), account);
+            if (other != null) {
+                String why =
+                        other.source.own() + " and " + source.own() + " would become one; leave one out with --exclude";
+                other.source = other.source.blockedIf(true, why);
+                account.source = source.blockedIf(true, why);
+            }
         }
         for (MoveAccount each : accounts.values()) {
             Backlog target = present.get(each.target.label());
             each.atTarget = target == null ? 0 : target.counts().messages();
         }
+    }
+
+    /** Whether a pattern matches anything in the source's last list, selected or not. */
+    boolean hasMatch(String pattern) {
+        return atSource.stream().anyMatch(each -> each.matchesAny(List.of(pattern)));
     }
 
     private static boolean isProgress(Backlog backlog) {
@@ -116,7 +138,7 @@ final class BrokerMove {
         if (due.isEmpty()) {
             return false;
         }
-        from.prepare(due.stream().map(each -> each.source).toList());
+        from.prepare(due.stream().map(each -> each.source).toList(), counterparts);
         long before = total(due);
         ExecutorService threads = Executors.newFixedThreadPool(THREADS);
         try {
@@ -135,7 +157,9 @@ final class BrokerMove {
     }
 
     private static long total(List<MoveAccount> accounts) {
-        return accounts.stream().mapToLong(each -> each.moved + each.repeated).sum();
+        return accounts.stream()
+                .mapToLong(each -> each.moved + each.repeated - each.unacknowledged)
+                .sum();
     }
 
     private boolean isDue(MoveAccount account) {
@@ -163,7 +187,9 @@ final class BrokerMove {
                 migration.runAtMost(limit, options.idleMs(), options.ignoreDelayed(), counted.andThen(moved), stopped);
                 account.visited = account.left() > 0 || account.moved == before;
             } finally {
-                account.repeated += migration.repeated();
+                long counted = Math.min(account.unacknowledged, migration.repeated());
+                account.repeated += migration.repeated() - counted;
+                account.unacknowledged += migration.unacknowledged() - counted;
                 account.changed += migration.changed();
             }
         }

@@ -2,6 +2,7 @@ package io.corduroy.cli.transfer;
 
 import jakarta.jms.JMSException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** The brokers of {@code migrate --all}. Sources and targets are opened on several threads, and everything else is called on one. */
@@ -24,8 +25,12 @@ interface BrokerSide {
             return false;
         }
 
-        /** Precedes each round of moves. */
-        default void prepare(List<Backlog> backlogs) throws JMSException {}
+        /**
+         * Precedes each round of moves.
+         *
+         * @param counterparts all its subscriptions, each with the one that the target has or would have
+         */
+        default void prepare(List<Backlog> backlogs, Map<Backlog, Backlog> counterparts) throws JMSException {}
 
         /** Changes nothing before the first receive. */
         SourceQueue open(Backlog backlog) throws JMSException;

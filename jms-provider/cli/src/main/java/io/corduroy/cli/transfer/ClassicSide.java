@@ -3,9 +3,9 @@ package io.corduroy.cli.transfer;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.destination.SubscriptionAddress;
 import io.corduroy.protocol.destination.SubscriptionSpec;
-import io.corduroy.protocol.routing.TopicPattern;
 import io.corduroy.protocol.value.ErrorCode;
 import jakarta.jms.Connection;
+import jakarta.jms.Destination;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.Session;
@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** ActiveMQ Classic as one side of a move. OpenWire cannot list durable subscriptions, so it reads the broker's MBeans. */
@@ -69,6 +70,7 @@ final class ClassicSide implements BrokerSide.Source, BrokerSide.Target, Foreign
             }
         }
         all.addAll(subscriptions());
+        all.addAll(hiddenSubscriptions());
         List<Object> schedulers = management.read(bean + ",service=JobScheduler,name=*", "ScheduledMessageCount");
         hasScheduler = !schedulers.isEmpty();
         long scheduled = schedulers.stream()
@@ -80,6 +82,26 @@ final class ClassicSide implements BrokerSide.Source, BrokerSide.Target, Foreign
                             .blockedIf(
                                     true,
                                     "a running Classic cannot give up scheduled messages safely; stop it, and run the command with --scheduler-directory"));
+        }
+        return all;
+    }
+
+    /** Classic replaces some characters in the name of an MBean, and has only one MBean for two subscriptions that differ in them. */
+    private List<Backlog> hiddenSubscriptions() throws JMSException {
+        List<Backlog> all = new ArrayList<>();
+        SubscriptionSpec unknown = new SubscriptionSpec(SubscriptionSpec.Kind.UNSHARED_DURABLE, "", "(hidden)", false);
+        for (Object topic :
+                management.read(bean + ",destinationType=Topic,destinationName=*", "Name", "Subscriptions")) {
+            List<Object> beans = JsonTree.items(JsonTree.field(topic, "Subscriptions"));
+            String name = JsonTree.text(topic, "Name");
+            if (Set.copyOf(beans).size() < beans.size()) {
+                all.add(
+                        Backlog.ofSubscription(name, name, unknown, "", Backlog.Counts.NONE)
+                                .blockedIf(
+                                        true,
+                                        "Classic shows only one of two subscriptions whose names differ just in punctuation;"
+                                                + " after the move, unsubscribe that one, restart Classic, and run the command again"));
+            }
         }
         return all;
     }
@@ -170,18 +192,12 @@ final class ClassicSide implements BrokerSide.Source, BrokerSide.Target, Foreign
                 || all.stream()
                         .anyMatch(other -> other.subscription().isPresent()
                                 && !other.key().equals(source.key())
-                                && covers(other, source.name()));
+                                && Backlog.covers(other.name(), source.name()));
         return present.orElse(source)
                 .as(source.name())
                 .blockedIf(
                         reachesOthers,
                         "on Classic its messages would reach other subscriptions too; let its subscriber empty it first");
-    }
-
-    private static boolean covers(Backlog subscription, String topic) {
-        return TopicPattern.of(subscription.destination())
-                .map(pattern -> pattern.matches(topic))
-                .orElse(subscription.name().equals(topic));
     }
 
     @Override
@@ -199,7 +215,9 @@ final class ClassicSide implements BrokerSide.Source, BrokerSide.Target, Foreign
 
     @Override
     public TargetQueue open(Backlog counterpart, String job) throws JMSException {
-        return ForeignSender.open(broker, this, counterpart, Map.of(), job);
+        Destination destination = broker.destination(counterpart.isQueue(), counterpart.own());
+        return ForeignSender.open(
+                broker, this, counterpart.selector(), new ForeignSender.Route(destination, Map.of(), () -> {}), job);
     }
 
     @Override

@@ -124,7 +124,7 @@ final class CorduroySide implements BrokerSide.Source, BrokerSide.Target, AutoCl
                 () -> source.as(lacksClientId ? "" : source.label())
                         .blockedIf(
                                 lacksClientId,
-                                "its name on Artemis does not tell where the client ID ends; create it with \"corduroy subscription create\" first"));
+                                "its name on Artemis does not tell whether it has a client ID, and where that ends; first run \"corduroy topic create\" and \"corduroy subscription create\""));
     }
 
     @Override

@@ -11,6 +11,7 @@ import io.corduroy.selector.Selector;
 import io.corduroy.selector.SelectorException;
 import jakarta.jms.BytesMessage;
 import jakarta.jms.Connection;
+import jakarta.jms.Destination;
 import jakarta.jms.JMSException;
 import jakarta.jms.MapMessage;
 import jakarta.jms.Message;
@@ -48,12 +49,24 @@ final class ForeignSender implements TargetQueue {
                 throws JMSException;
     }
 
+    interface Check {
+        void run() throws JMSException;
+    }
+
+    /**
+     * The way to one queue or subscription.
+     *
+     * @param properties those that lead a message past all selectors; empty if there are none
+     * @param isOpen fails if the messages of a batch may not have arrived
+     */
+    record Route(Destination destination, Map<String, Object> properties, Check isOpen) {}
+
     private final ForeignBroker broker;
     private final Dialect dialect;
     private final Connection connection;
     private final ProgressQueue progress;
     private final MessageProducer producer;
-    private final Map<String, Object> routing;
+    private final Route route;
     private final @Nullable Selector selector;
     private int batchMessages;
     private long batchBytes;
@@ -62,35 +75,33 @@ final class ForeignSender implements TargetQueue {
             ForeignBroker broker,
             Dialect dialect,
             Connection connection,
-            Backlog target,
-            Map<String, Object> routing,
+            String selectorText,
+            Route route,
             String progressQueue)
             throws JMSException {
-        this.routing = routing;
+        this.route = route;
         this.broker = broker;
         this.dialect = dialect;
         this.connection = connection;
         try {
-            selector = target.selector().isEmpty() || !routing.isEmpty()
+            selector = selectorText.isEmpty() || !route.properties().isEmpty()
                     ? null
-                    : Selector.parse(ForeignSelector.translated(target.selector()));
+                    : Selector.parse(ForeignSelector.translated(selectorText));
         } catch (SelectorException e) {
             throw new JMSException(
                     "cannot tell which messages its selector at the target takes: " + e.getMessage(), null, e);
         }
         progress = new ProgressQueue(connection, progressQueue, dialect.openProgressQueue(progressQueue));
         progress.commit(progress.value()); // a new message has all its delivery attempts
-        producer = progress.session.createProducer(
-                broker.destination(target.isQueue(), target.isQueue() ? target.own() : target.name()));
+        producer = progress.session.createProducer(route.destination());
     }
 
-    /** @param routing the properties that lead a message past the topic's selectors to the one subscription; empty if there are none */
-    static TargetQueue open(
-            ForeignBroker broker, Dialect dialect, Backlog target, Map<String, Object> routing, String job)
+    /** @param selector that of the subscription at the target */
+    static TargetQueue open(ForeignBroker broker, Dialect dialect, String selector, Route route, String job)
             throws JMSException {
         String name = ProgressQueue.nameOf(job);
         return broker.connect(
-                name, connection -> new ForeignSender(broker, dialect, connection, target, routing, name));
+                name, connection -> new ForeignSender(broker, dialect, connection, selector, route, name));
     }
 
     @Override
@@ -114,7 +125,7 @@ final class ForeignSender implements TargetQueue {
         Map<String, @Nullable Object> properties = new LinkedHashMap<>();
         head.forEachProperty(properties::put);
         properties.keySet().removeIf(STALE.asMatchPredicate());
-        properties.putAll(routing);
+        properties.putAll(route.properties());
         for (var property : properties.entrySet()) {
             dialect.setProperty(built, property.getKey(), property.getValue());
         }
@@ -206,6 +217,7 @@ final class ForeignSender implements TargetQueue {
 
     @Override
     public void commit(String newProgress) throws JMSException {
+        route.isOpen().run();
         progress.commit(newProgress);
         batchMessages = 0;
         batchBytes = 0;

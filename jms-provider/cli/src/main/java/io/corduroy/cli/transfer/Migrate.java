@@ -237,7 +237,7 @@ public final class Migrate extends Action.OnServer {
             try (SourceQueue source = broker.connect(
                     "",
                     other -> fromArtemis
-                            ? new ArtemisQueue(other, name, statedAttempts, hasChosenQueue, DueTimes.NONE)
+                            ? new ArtemisQueue(other, name, statedAttempts, hasChosenQueue, DueTimes.NONE, Map.of())
                             : new ClassicQueue(other, name))) {
                 work.run(new Migration(
                         source,

@@ -3,6 +3,7 @@ package io.corduroy.cli.transfer;
 import io.corduroy.cli.command.CommandFailure;
 import io.corduroy.cli.command.ExitCode;
 import io.corduroy.cli.output.ProgressReporter;
+import io.corduroy.protocol.destination.SubscriptionAddress;
 import io.corduroy.server.text.Printable;
 import jakarta.jms.JMSException;
 import java.io.PrintWriter;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** Runs {@code migrate --all}: connects the two sides, repeats the rounds of a {@link BrokerMove}, and prints the accounts. */
@@ -25,6 +27,7 @@ final class MigrateAll {
     private final MoveAllOptions options;
     private final BrokerMove.Options moving;
     private final Map<String, MoveAccount> accounts = new TreeMap<>();
+    private boolean hasListed;
 
     MigrateAll(CommandSpec spec, MoveAllOptions options, BrokerMove.Options moving) {
         this.spec = spec;
@@ -47,7 +50,8 @@ final class MigrateAll {
         }
         if (broker.kind() == BrokerKind.ARTEMIS) {
             try (ArtemisSide artemis = new ArtemisSide(broker, corduroy, options.shared, statedAttempts)) {
-                return run(between(artemis, corduroy), false, following);
+                return run(
+                        between(artemis, new ArtemisTarget(broker, artemis, options.amqp), corduroy), false, following);
             }
         }
         URI management = options.managementUrl
@@ -57,26 +61,22 @@ final class MigrateAll {
                         () -> new CommandFailure(
                                 ExitCode.USAGE,
                                 "Classic lists its subscriptions only over HTTP; add --management-url http://USER:PASSWORD@HOST:8161/api/jolokia/"));
-        return run(
-                between(new ClassicSide(broker, management, options.noLocal), corduroy),
-                options.backTo.isEmpty(),
-                following);
+        ClassicSide classic = new ClassicSide(broker, management, options.noLocal);
+        return run(between(classic, classic, corduroy), options.backTo.isEmpty(), following);
     }
 
-    private <T extends BrokerSide.Source & BrokerSide.Target> BrokerMove between(T other, CorduroySide corduroy) {
+    private BrokerMove between(BrokerSide.Source source, BrokerSide.Target target, CorduroySide corduroy) {
         return options.backTo.isPresent()
-                ? new BrokerMove(corduroy, other, moving, accounts)
-                : new BrokerMove(other, corduroy, moving, accounts);
+                ? new BrokerMove(corduroy, target, moving, accounts)
+                : new BrokerMove(source, corduroy, moving, accounts);
     }
 
     private int run(BrokerMove move, boolean needsNoLocal, Optional<FollowMode> following)
             throws JMSException, InterruptedException {
         move.list();
-        for (String pattern : options.included) {
-            if (following.isEmpty()
-                    && accounts.values().stream().noneMatch(each -> each.source.matchesAny(List.of(pattern)))) {
-                err().println("warning: --include " + Printable.line(pattern) + " matches nothing at the source");
-            }
+        if (!hasListed) {
+            checkPatterns(move);
+            hasListed = true;
         }
         if (options.dryRun) {
             move.check();
@@ -100,6 +100,24 @@ final class MigrateAll {
         }
         move.finish();
         return report();
+    }
+
+    /** A mistyped pattern of a subscription's kind can make the other broker delete its messages. */
+    private void checkPatterns(BrokerMove move) {
+        for (String pattern :
+                Stream.concat(options.noLocal.stream(), options.amqp.stream()).toList()) {
+            if (!pattern.equals("none") && !move.hasMatch(pattern)) {
+                throw new CommandFailure(
+                        ExitCode.USAGE,
+                        Printable.line(pattern) + " matches nothing at the source; write a subscription as "
+                                + SubscriptionAddress.FORM + ", or state none");
+            }
+        }
+        Stream.of(options.included, options.excluded, options.shared)
+                .flatMap(List::stream)
+                .filter(pattern -> !move.hasMatch(pattern))
+                .forEach(pattern ->
+                        err().println("warning: " + Printable.line(pattern) + " matches nothing at the source"));
     }
 
     private static synchronized void add(ProgressReporter progress, long count) {
@@ -130,7 +148,7 @@ final class MigrateAll {
             accounts.forEach((name, account) -> {
                 String problem = account.failure.isEmpty() && account.left() > 0 ? account.obstacle() : account.failure;
                 if (!problem.equals(reported.put(name, problem)) && !problem.isEmpty()) {
-                    following.print(name + ": " + problem);
+                    following.print(account.source.label() + ": " + problem);
                 }
             });
             move.list();

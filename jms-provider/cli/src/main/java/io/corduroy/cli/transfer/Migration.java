@@ -55,6 +55,7 @@ public final class Migration {
     private long lastTimestampMs;
     private long wanted = Long.MAX_VALUE;
     private long repeated;
+    private long unacknowledged;
     private long changed;
 
     /**
@@ -102,6 +103,11 @@ public final class Migration {
     /** How many messages it has removed from the source without sending them, because an earlier run had stored them. */
     long repeated() {
         return repeated;
+    }
+
+    /** How many of the messages that it has stored may still be at the source, because it has failed. */
+    long unacknowledged() {
+        return unacknowledged;
     }
 
     /** How many of the committed messages had a property of an application turned into text. */
@@ -188,7 +194,9 @@ public final class Migration {
         commit();
         moved.accept(sent);
         changed += converted;
+        unacknowledged = sent;
         source.acknowledge();
+        unacknowledged = 0;
         repeated += Math.max(0, received.size() - sent);
         inDoubt.removeAll(received);
         return true;

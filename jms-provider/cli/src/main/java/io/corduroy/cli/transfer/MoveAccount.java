@@ -21,6 +21,10 @@ final class MoveAccount {
     boolean visited;
     long moved;
     long repeated;
+
+    /** Those of the moved messages that may come again after a failure. */
+    long unacknowledged;
+
     long changed;
     long atTarget;
 
@@ -52,7 +56,9 @@ final class MoveAccount {
     }
 
     boolean isComplete() {
-        return left() == 0 && missing() == 0 && changed == 0 && failure.isEmpty();
+        boolean hasNoPlace =
+                source.subscription().isPresent() && !exists && target.own().isEmpty();
+        return left() == 0 && missing() == 0 && changed == 0 && failure.isEmpty() && !hasNoPlace;
     }
 
     Map<String, Object> plan() {

@@ -17,6 +17,7 @@ final class MoveAllOptions {
             "--dry-run",
             "--shared",
             "--no-local",
+            "--amqp",
             "--management-url",
             "--scheduler-directory",
             "--back-to",
@@ -50,6 +51,12 @@ final class MoveAllOptions {
             description =
                     "The subscriptions on Classic that were created with noLocal, or none. With a wrong value, Classic deletes their messages. Repeatable.")
     List<String> noLocal = new ArrayList<>();
+
+    @Option(
+            names = "--amqp",
+            paramLabel = "PATTERN",
+            description = "With --back-to artemis: the subscriptions whose subscribers use AMQP, or none. Repeatable.")
+    List<String> amqp = new ArrayList<>();
 
     @Option(
             names = "--management-url",

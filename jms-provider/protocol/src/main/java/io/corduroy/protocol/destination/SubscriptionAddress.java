@@ -1,7 +1,6 @@
 package io.corduroy.protocol.destination;
 
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.routing.TopicPattern;
 import java.util.Optional;
 
 /**
@@ -51,12 +50,6 @@ public record SubscriptionAddress(String topic, String clientId, String name) {
     /** For look-ups, which ignore whether a durable subscription is shared. */
     public SubscriptionSpec spec() {
         return new SubscriptionSpec(SubscriptionSpec.Kind.UNSHARED_DURABLE, clientId, name, false);
-    }
-
-    /** Whether a message with this {@link Origin#destination} can have been in the subscription. */
-    public boolean covers(String origin) {
-        return origin.equals(Origin.textOf(topicName()))
-                || (TopicPattern.isWildcardTopic(topicName()) && !origin.startsWith("queue://"));
     }
 
     @Override

@@ -11,9 +11,6 @@ import io.corduroy.harness.Await;
 import io.corduroy.harness.Delay;
 import io.corduroy.harness.Program;
 import io.corduroy.harness.Sizes;
-import io.corduroy.server.Node;
-import io.corduroy.server.config.NodeConfig;
-import io.corduroy.transport.LocalPorts;
 import jakarta.jms.Connection;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.Destination;
@@ -24,10 +21,6 @@ import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;
 import jakarta.jms.MessageProducer;
 import jakarta.jms.Session;
-import java.io.File;
-import java.io.PrintWriter;
-import java.io.StringWriter;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -35,15 +28,11 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.apache.qpid.jms.JmsConnectionFactory;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -52,73 +41,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("full")
 @Timeout(1_800)
 @NullMarked
-class MigrateAllTest {
-    private static final String CLASS_PATH = System.getProperty("java.class.path");
-
-    @TempDir
-    @SuppressWarnings("NullAway.Init")
-    Path directory;
-
-    private final int port = LocalPorts.reserve();
-    private final String url = "corduroy://127.0.0.1:" + port;
-    private @Nullable Node node;
-
-    private void startCorduroy() throws Exception {
-        String address = "127.0.0.1:" + port;
-        node = Node.start(NodeConfig.parse(
-                "test",
-                String.join(
-                        "\n",
-                        "node.partitions: 3",
-                        "log.durability: os",
-                        "node.data: " + directory.resolve("corduroy"),
-                        "listen.address: " + address,
-                        "artemis.address: " + address,
-                        "openwire.address: " + address)));
-        node.listen();
-    }
-
-    @AfterEach
-    void stopCorduroy() {
-        if (node != null) {
-            node.close();
-        }
-    }
-
-    private List<String> command(String kind, OtherBroker broker, boolean back, String... options) {
-        List<String> command = new ArrayList<>(List.of(
-                "migrate",
-                "--all",
-                back ? "--back-to" : "--from",
-                kind,
-                back ? "--back-url" : "--from-url",
-                broker.url));
-        command.addAll(broker.options(!back));
-        command.addAll(List.of(options));
-        return withJars(command);
-    }
-
-    private static List<String> withJars(List<String> command) {
-        return Stream.concat(
-                        command.stream(),
-                        Stream.of(CLASS_PATH.split(File.pathSeparator))
-                                .filter(jar -> jar.endsWith(".jar"))
-                                .map("--client-jar="::concat))
-                .toList();
-    }
-
-    private String run(int status, List<String> arguments) {
-        StringWriter text = new StringWriter();
-        PrintWriter out = new PrintWriter(text);
-        int actual = Main.commandLine(arguments.get(0))
-                .setOut(out)
-                .setErr(out)
-                .execute(Stream.concat(arguments.stream(), Stream.of("--url", url))
-                        .toArray(String[]::new));
-        assertThat(actual).as(text.toString()).isEqualTo(status);
-        return text.toString();
-    }
-
+class MigrateAllTest extends MoveFixture {
     private Estate estate(String kind, int subscribers) {
         return new Estate("shop", Sizes.of(3, 50), Sizes.of(3, 20), subscribers, kind.equals("artemis"));
     }
@@ -269,6 +192,7 @@ class MigrateAllTest {
         startCorduroy();
         try (OtherBroker.Classic classic =
                 (OtherBroker.Classic) OtherBroker.of("classic", directory.resolve("source"))) {
+            classic.noLocal = "none";
             estate.subscribe(classic.factory(classic.url));
             long beforeMs = schedule("classic", classic, estate);
             List<String> offline = withJars(List.of(
@@ -333,6 +257,8 @@ class MigrateAllTest {
             assertThat(run(2, withJars(command))).contains("--management-url");
             command.addAll(classic.options(false));
             assertThat(run(2, withJars(command))).contains("--no-local none");
+            command.addAll(List.of("--no-local", "local.t0/app.local.0.2/noLocal"));
+            assertThat(run(2, withJars(command))).contains("matches nothing");
         }
     }
 

@@ -10,6 +10,7 @@ import org.apache.activemq.artemis.api.core.QueueConfiguration;
 import org.apache.activemq.artemis.api.core.RoutingType;
 import org.apache.activemq.artemis.api.core.SimpleString;
 import org.apache.activemq.artemis.core.config.impl.ConfigurationImpl;
+import org.apache.activemq.artemis.core.server.ActiveMQServer;
 import org.apache.activemq.artemis.core.server.JournalType;
 import org.apache.activemq.artemis.core.server.embedded.EmbeddedActiveMQ;
 import org.apache.activemq.artemis.core.settings.impl.AddressSettings;
@@ -67,6 +68,10 @@ abstract class OtherBroker implements AutoCloseable {
             super(directory);
         }
 
+        ActiveMQServer server() {
+            return server.getActiveMQServer();
+        }
+
         @Override
         void start() throws Exception {
             ConfigurationImpl configuration = new ConfigurationImpl();
@@ -114,7 +119,7 @@ abstract class OtherBroker implements AutoCloseable {
 
         @Override
         List<String> options(boolean asSource) {
-            return asSource ? List.of("--shared", "subscription:*/shared*") : List.of();
+            return asSource ? List.of("--shared", "subscription:*/shared*") : List.of("--amqp=none");
         }
     }
 
@@ -124,6 +129,7 @@ abstract class OtherBroker implements AutoCloseable {
         private final int httpPort = LocalPorts.reserve();
         private BrokerService server = new BrokerService();
         private @Nullable JolokiaServer management;
+        String noLocal = "subscription:*/noLocal*";
 
         Classic(Path directory) {
             super(directory);
@@ -185,7 +191,7 @@ abstract class OtherBroker implements AutoCloseable {
         List<String> options(boolean asSource) {
             List<String> options =
                     new ArrayList<>(List.of("--management-url", "http://127.0.0.1:" + httpPort + "/jolokia/"));
-            options.addAll(asSource ? List.of("--no-local", "subscription:*/noLocal*") : List.of());
+            options.addAll(asSource ? List.of("--no-local", noLocal) : List.of());
             return options;
         }
     }
