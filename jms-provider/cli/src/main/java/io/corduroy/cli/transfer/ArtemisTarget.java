@@ -55,7 +55,7 @@ final class ArtemisTarget implements BrokerSide.Target, ForeignSender.Dialect {
         if (source.isWildcard() && address.contains(",")) {
             return source.as("").blockedIf(true, "Artemis has no subscription to a list of topics");
         }
-        Backlog target = present.map(found -> found.as(found.own())).orElse(source.as(address));
+        Backlog target = source.as(present.map(Backlog::own).orElse(address));
         if (source.subscription().isPresent()) {
             List<Form> forms = List.of(formOf(source, false), formOf(source, true));
             boolean hasBoth = !forms.get(0).queue().equals(forms.get(1).queue())
@@ -71,6 +71,12 @@ final class ArtemisTarget implements BrokerSide.Target, ForeignSender.Dialect {
                 }
                 target = source.as(address + "::" + statedFormOf(source).queue());
             }
+            String filter = artemis.listed(CoreNames.queueOf(target.own()))
+                    .map(queue -> JsonTree.text(queue, "filter"))
+                    .orElse(forms.get(0).filter());
+            target = target.blockedIf(
+                    forms.stream().noneMatch(form -> form.filter().equals(filter)),
+                    "its queue on Artemis has another filter, so its subscriber would delete it; delete it first");
         }
         target = target.blockedIf(
                 source.isWildcard(),

@@ -93,7 +93,7 @@ final class BrokerMove {
             }
         }
         for (MoveAccount each : accounts.values()) {
-            Backlog target = present.get(each.target.label());
+            Backlog target = present.getOrDefault(each.target.label(), present.get(each.target.key()));
             each.atTarget = target == null ? 0 : target.counts().messages();
         }
     }

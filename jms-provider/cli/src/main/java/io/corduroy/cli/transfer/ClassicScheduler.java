@@ -104,7 +104,9 @@ final class ClassicScheduler implements BrokerSide.Source, AutoCloseable {
 
     private final class Jobs implements SourceQueue {
         private final Iterator<Object> waiting;
-        private final List<String> received = new ArrayList<>();
+
+        /** The due time of each job, by its ID. */
+        private final Map<String, Long> received = new LinkedHashMap<>();
 
         Jobs(Iterator<Object> waiting) {
             this.waiting = waiting;
@@ -128,14 +130,15 @@ final class ClassicScheduler implements BrokerSide.Source, AutoCloseable {
                 copy.expirationMs += copy.delayedUntilMs - copy.timestampMs;
             }
             String id = JmsBridge.get(job, "getJobId").toString();
-            received.add(id);
+            received.put(id, copy.delayedUntilMs);
             return Optional.of(new Received(id, copy));
         }
 
+        /** As Classic removes a job that has fired. The public {@code remove} can fail halfway, and then drops all jobs of that time. */
         @Override
         public void acknowledge() throws JMSException {
-            for (String id : received) {
-                JmsBridge.call(scheduler, "remove", id);
+            for (var job : received.entrySet()) {
+                JmsBridge.call(scheduler, "doRemove", job.getValue(), job.getKey());
             }
             received.clear();
         }

@@ -45,7 +45,10 @@ final class JmsBridge implements InvocationHandler {
 
     private record Signature(Class<?> owner, String name, List<Class<?>> arguments) {
         Optional<Method> find() {
-            return Arrays.stream(owner.getMethods()).filter(this::matches).findFirst();
+            return Stream.of(owner.getMethods(), owner.getDeclaredMethods())
+                    .flatMap(Arrays::stream)
+                    .filter(this::matches)
+                    .findFirst();
         }
 
         private boolean matches(Method method) {
@@ -124,12 +127,12 @@ final class JmsBridge implements InvocationHandler {
         return result == null || method.getReturnType() == Enumeration.class ? result : wrap(result);
     }
 
-    /** Calls a public method that returns a value. */
+    /** Calls a method that returns a value. */
     static Object get(Object target, String name, Object... arguments) throws JMSException {
         return Objects.requireNonNull(call(target, name, arguments), name);
     }
 
-    /** Calls a public method, which need not be part of JMS. */
+    /** Calls a method, which need not be part of JMS. */
     static @Nullable Object call(Object target, String name, @Nullable Object... arguments) throws JMSException {
         Object receiver = unwrap(target);
         @Nullable Object[] values = new Object[arguments.length];

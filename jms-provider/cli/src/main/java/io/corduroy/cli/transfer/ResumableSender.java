@@ -4,13 +4,13 @@ import io.corduroy.cli.command.DestinationArgument;
 import io.corduroy.client.AdminConnection;
 import io.corduroy.client.CorduroyDestination;
 import io.corduroy.client.message.CorduroyMessage;
+import io.corduroy.client.session.CorduroyProducer;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.admin.AdminColumn;
 import io.corduroy.protocol.routing.TopicPattern;
 import io.corduroy.protocol.value.ErrorCode;
 import jakarta.jms.Destination;
 import jakarta.jms.JMSException;
-import jakarta.jms.MessageProducer;
 import jakarta.jms.Session;
 import java.io.IOException;
 import java.util.Map;
@@ -26,7 +26,7 @@ public final class ResumableSender implements TargetQueue {
     private final Destination target;
     private final boolean keepDuplicates;
     private final ProgressQueue progress;
-    private final MessageProducer producer;
+    private final CorduroyProducer producer;
     private int batchMessages;
     private long batchBytes;
     private @Nullable RingRoom room;
@@ -49,7 +49,7 @@ public final class ResumableSender implements TargetQueue {
             session.createProducer(target).close(); // fails early if the target is unusable
         }
         progress = ProgressQueue.open(connection, ProgressQueue.nameOf(job));
-        producer = progress.session.createProducer(target);
+        producer = (CorduroyProducer) progress.session.createProducer(target);
     }
 
     private DestinationName inbox() throws JMSException {
@@ -80,7 +80,7 @@ public final class ResumableSender implements TargetQueue {
         CorduroyMessage built = MessageAssembly.build(message, target, keepDuplicates);
         room = room == null ? RingRoom.of(connection, named.name()) : room;
         long nowMs = System.currentTimeMillis();
-        producer.setDeliveryDelay(Math.max(nowMs, message.delayedUntilMs) - nowMs);
+        producer.setNotBefore(message.delayedUntilMs);
         producer.send(built, message.deliveryMode(), message.priority, message.timeToLiveMs(nowMs));
         batchMessages++;
         long chunkBytes = built.plainBytes() < message.bytes.lengthBytes() ? message.bytes.lengthBytes() : 0;

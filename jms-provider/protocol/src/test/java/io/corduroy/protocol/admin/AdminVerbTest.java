@@ -78,7 +78,8 @@ class AdminVerbTest {
     void saysWhichArgumentIsMissing() {
         assertThatThrownBy(() -> AdminRequest.parse(AdminVerb.MESSAGE_MOVE, Map.of("from", "DLQ")))
                 .isInstanceOf(InvalidArgumentException.class)
-                .hasMessage("message.move needs the argument \"to\": Target queue; messages are appended to it.");
+                .hasMessage(
+                        "message.move needs the argument \"to\": Target queue or subscription; messages are appended to it.");
     }
 
     @Test

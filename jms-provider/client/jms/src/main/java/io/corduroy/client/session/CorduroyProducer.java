@@ -29,6 +29,7 @@ public final class CorduroyProducer implements QueueSender, TopicPublisher {
     private int priority = Message.DEFAULT_PRIORITY;
     private long timeToLiveMs = Message.DEFAULT_TIME_TO_LIVE;
     private long deliveryDelayMs = Message.DEFAULT_DELIVERY_DELAY;
+    private long notBeforeMs;
     private @Nullable SendTarget latest;
     private volatile boolean closed;
     private volatile boolean ended;
@@ -67,7 +68,8 @@ public final class CorduroyProducer implements QueueSender, TopicPublisher {
         requireDeliveryMode(mode);
         requirePriority(newPriority);
         long lifeMs = Math.max(0, timeToLive); // a negative one is unlimited, as in Classic
-        return new SessionSends.SendSettings(mode == DeliveryMode.PERSISTENT, newPriority, lifeMs, deliveryDelayMs);
+        return new SessionSends.SendSettings(
+                mode == DeliveryMode.PERSISTENT, newPriority, lifeMs, deliveryDelayMs, notBeforeMs);
     }
 
     @SuppressWarnings("ReferenceEquality") // JMSDestination is the very object that the application gave
@@ -265,6 +267,11 @@ public final class CorduroyProducer implements QueueSender, TopicPublisher {
         requireOpen();
         requireDeliveryDelay(newDeliveryDelayMs);
         deliveryDelayMs = newDeliveryDelayMs;
+    }
+
+    /** Delays the next messages until a time, or not at all for 0. Unlike a delay, it gives all of them the same due time. */
+    public void setNotBefore(long timeMs) {
+        notBeforeMs = timeMs;
     }
 
     @Override

@@ -58,8 +58,12 @@ public final class SessionSends {
     /** A larger message gains more from an early start than from a shared write. */
     private static final int MAX_DEFERRED_BYTES = 8 * 1024;
 
-    /** The settings of one send. */
-    record SendSettings(boolean persistent, int priority, long timeToLiveMs, long deliveryDelayMs) {}
+    /**
+     * The settings of one send.
+     *
+     * @param notBeforeMs by this machine's clock; 0 for none
+     */
+    record SendSettings(boolean persistent, int priority, long timeToLiveMs, long deliveryDelayMs, long notBeforeMs) {}
 
     /** This session's producer identity and last sequence on one log partition. */
     private static final class PartitionProducer {
@@ -188,7 +192,8 @@ public final class SessionSends {
                 first.persistent(),
                 first.priority(),
                 first.timeToLiveMs() == 0 ? 0 : repeats.shiftMs(first.timeToLiveMs(), repeat),
-                repeats.shiftMs(delayMs, repeat));
+                repeats.shiftMs(delayMs, repeat),
+                first.notBeforeMs());
     }
 
     private MessageIdentity sendTo(
@@ -224,7 +229,8 @@ public final class SessionSends {
         long localMs = core.localClockMs();
         long nowMs = core.wallClockMs(localMs);
         long mostMs = Times.until(nowMs, Long.MAX_VALUE); // older servers let these times overflow
-        long delayMs = Math.min(mostMs, ScheduleProperties.delayMs(ours, settings.deliveryDelayMs(), localMs));
+        long leastMs = Math.max(settings.deliveryDelayMs(), Times.until(localMs, settings.notBeforeMs()));
+        long delayMs = Math.min(mostMs, ScheduleProperties.delayMs(ours, leastMs, localMs));
         long lifeMs = Math.min(mostMs, ScheduleProperties.timeToLiveMs(ours, settings.timeToLiveMs()));
         ByteBuffer whole =
                 ours.encode(session.messages.senderValues(), core.sender().verified(), compression);

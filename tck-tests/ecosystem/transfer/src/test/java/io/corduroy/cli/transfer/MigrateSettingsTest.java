@@ -2,6 +2,8 @@ package io.corduroy.cli.transfer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.cli.command.DestinationArgument;
+import io.corduroy.client.AdminConnection;
 import io.corduroy.client.CorduroyConnectionFactory;
 import jakarta.jms.Connection;
 import jakarta.jms.ConnectionFactory;
@@ -11,7 +13,10 @@ import jakarta.jms.MessageConsumer;
 import jakarta.jms.MessageProducer;
 import jakarta.jms.Session;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.apache.activemq.artemis.api.core.QueueConfiguration;
 import org.apache.activemq.artemis.api.core.RoutingType;
@@ -164,6 +169,14 @@ class MigrateSettingsTest extends MoveFixture {
             unstated.removeIf(option -> option.startsWith("--amqp"));
 
             assertThat(run(4, unstated)).contains("--amqp PATTERN", "9 are left");
+            artemis.server()
+                    .createQueue(QueueConfiguration.of("global:global")
+                            .setAddress("t.a")
+                            .setRoutingType(RoutingType.MULTICAST)
+                            .setFilterString("old = 1"));
+            assertThat(run(4, command("artemis", artemis, true, "--amqp", "t.a")))
+                    .contains("has another filter", "3 are left");
+            artemis.server().destroyQueue(SimpleString.of("global:global"));
             run(0, command("artemis", artemis, true, "--amqp", "t.a"));
 
             for (Estate.Reader each : readers) {
@@ -200,6 +213,52 @@ class MigrateSettingsTest extends MoveFixture {
 
             assertReceivesAll(new CorduroyConnectionFactory(url), reader);
             assertReceivesAll(amqp(artemis), reader);
+        }
+    }
+
+    /** Classic rounds due times to half a second, and stores all jobs of one time together. */
+    @Test
+    void scheduledMessagesOfClassicThatShareADueTimeMoveInOrder() throws Exception {
+        List<String> names = List.of("one", "two", "three");
+        int count = 700;
+        startCorduroy();
+        try (OtherBroker.Classic classic =
+                (OtherBroker.Classic) OtherBroker.of("classic", directory.resolve("classic"))) {
+            try (Connection connection = classic.factory(classic.url).createConnection()) {
+                Session session = connection.createSession(false, Session.AUTO_ACKNOWLEDGE);
+                for (String name : names) {
+                    MessageProducer producer = session.createProducer(session.createQueue(name));
+                    for (int n = 0; n < count; n++) {
+                        Message message = session.createTextMessage("m");
+                        message.setIntProperty("n", n);
+                        message.setLongProperty("AMQ_SCHEDULED_DELAY", Estate.DELAY_MS);
+                        producer.send(message);
+                    }
+                }
+            }
+            classic.stop();
+
+            run(
+                    0,
+                    withJars(List.of(
+                            "migrate",
+                            "--all",
+                            "--from",
+                            "classic",
+                            "--scheduler-directory",
+                            classic.scheduler().toString())));
+        }
+        try (AdminConnection admin = (AdminConnection) new CorduroyConnectionFactory(url).createConnection()) {
+            admin.start();
+            for (String name : names) {
+                Map<Integer, Long> dueMs = new TreeMap<>();
+                for (Message each : Collections.list(
+                        DestinationArgument.parse(name).browse(admin, admin.createSession(), "", true))) {
+                    assertThat(dueMs.put(each.getIntProperty("n"), each.getJMSDeliveryTime()))
+                            .isNull();
+                }
+                assertThat(List.copyOf(dueMs.values())).hasSize(count).isSorted();
+            }
         }
     }
 
