@@ -281,7 +281,7 @@ final class ArtemisQueue implements SourceQueue {
     @Override
     public void acknowledge() throws JMSException {
         for (Object message : unacknowledged) {
-            call(message, "individualAcknowledge");
+            call(message, "acknowledge"); // the client sends one packet for many
         }
         call(coreSession, "commit");
         unacknowledged.clear();
