@@ -81,7 +81,7 @@ class ConsoleOnCallTest {
         node.ok("subscription/create", "topic", "prices", "subscription", "in/voices", "client-id", "billing");
         node.ok("message/send", "kind", "topic", "name", "prices", "text", "first price");
 
-        browser.open(node, "topic?name=prices").sees("in/voices").press("Messages");
+        browser.open(node, "topic?name=prices").sees("in/voices").press("Open");
         browser.sees("subscription:prices/billing/in%2Fvoices", "first price", "No consumer");
         browser.press("Pause", "Pause").sees("The subscription is paused");
         browser.press("Purge", "confirm", "Purge").sees("Purged 1 message.", "No messages to show.");

@@ -184,7 +184,7 @@ function subscriptionTable(name, isStream) {
       ? ['Unbind', 'The queue misses the messages of this topic until a client binds it again.', `Unbound ${subject}.`]
       : ['Unsubscribe', 'Delete the subscription and its messages permanently.', `Deleted ${subject}.`];
     return [
-      !isBinding(row) && link('subscription', {topic: name, 'client-id': row['client-id'], subscription: subject}, 'Messages'),
+      !isBinding(row) && link('subscription', {topic: name, 'client-id': row['client-id'], subscription: subject}, 'Open'),
       !patternOf(name) && !isBinding(row) && rewindButton('subscription', subject, fixed, isStream),
       action(verb, 'subscription/delete', {subject, fixed, omit: IF_IDLE, confirm, done: () => notice}),
     ];
