@@ -59,7 +59,13 @@ record Backlog(Provider provider, Workload workload, BenchCallbacks bench) {
     }
 
     private List<BitSet> fill(Workload with) throws InterruptedException {
-        return new Producers(provider, with, SendPeriod.endless(), with.messages() / with.producers()).awaitConfirmed();
+        return new Producers(
+                        provider,
+                        with,
+                        SendPeriod.endless(),
+                        with.messages() / with.producers(),
+                        new Outstanding(with.with("outstanding=0")))
+                .awaitConfirmed();
     }
 
     private Result drain(Workload what, List<BitSet> sent, BenchCallbacks told) throws Exception {

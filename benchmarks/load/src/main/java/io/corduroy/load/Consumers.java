@@ -15,9 +15,12 @@ final class Consumers implements AutoCloseable {
     private final List<Receiver> receivers = new ArrayList<>();
     private final List<Provider.LoadConsumer> inlets = new ArrayList<>();
 
+    final Outstanding outstanding;
+
     Consumers(Provider provider, Workload workload) throws Exception {
+        outstanding = new Outstanding(workload);
         for (int i = 0; i < workload.consumers(); i++) {
-            Receiver receiver = new Receiver(workload);
+            Receiver receiver = new Receiver(workload, outstanding);
             receivers.add(receiver);
             inlets.add(provider.inlet(workload, i, receiver));
         }
@@ -59,6 +62,7 @@ final class Consumers implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
+        inlets.forEach(Provider.LoadConsumer::stop);
         for (Provider.LoadConsumer inlet : inlets) {
             inlet.close();
         }

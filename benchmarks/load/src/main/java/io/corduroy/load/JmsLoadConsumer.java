@@ -1,6 +1,5 @@
 package io.corduroy.load;
 
-import jakarta.jms.BytesMessage;
 import jakarta.jms.Connection;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSException;
@@ -44,6 +43,9 @@ final class JmsLoadConsumer implements Provider.LoadConsumer, MessageListener {
                     workload.shares() == 0 ? null : JmsProvider.SHARE + " = " + JmsProvider.WANTED);
         }
         Topic topic = session.createTopic(name);
+        if (workload.destination() == Workload.Kind.SHARED) {
+            return session.createSharedDurableConsumer(topic, "shared-" + number % workload.copies() + "-" + name);
+        }
         return workload.destination() == Workload.Kind.TOPIC
                 ? session.createConsumer(topic)
                 : session.createDurableConsumer(topic, "subscription-" + number + "-" + name);
@@ -57,7 +59,7 @@ final class JmsLoadConsumer implements Provider.LoadConsumer, MessageListener {
     @Override
     public void onMessage(@Nullable Message message) {
         try {
-            BytesMessage received = (BytesMessage) Objects.requireNonNull(message);
+            Message received = Objects.requireNonNull(message);
             if (workload.workMs() > 0) {
                 Thread.sleep(workload.workMs());
             }

@@ -1,6 +1,5 @@
 package io.corduroy.load;
 
-import jakarta.jms.BytesMessage;
 import jakarta.jms.CompletionListener;
 import jakarta.jms.Connection;
 import jakarta.jms.Destination;
@@ -46,8 +45,7 @@ final class JmsLoadProducer implements Provider.LoadProducer, CompletionListener
     @Override
     public void send(Letter letter) throws Exception {
         throwFailure();
-        BytesMessage message = session.createBytesMessage();
-        message.writeBytes(workload.body(letter));
+        Message message = JmsProvider.message(session, workload, letter);
         if (workload.shares() > 0) {
             message.setIntProperty(JmsProvider.SHARE, (int) (letter.number() % workload.shares()));
         }

@@ -9,6 +9,7 @@ import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;
 import jakarta.jms.MessageProducer;
 import jakarta.jms.Session;
+import jakarta.jms.TextMessage;
 import jakarta.jms.Topic;
 import jakarta.jms.XAConnectionFactory;
 
@@ -44,7 +45,9 @@ public class JmsProvider implements Provider {
 
     @Override
     public LoadConsumer inlet(Workload workload, int number, Arrivals arrivals) throws JMSException {
-        return new JmsLoadConsumer(factory, workload, number, arrivals);
+        return workload.commitEvery() == 0
+                ? new JmsLoadConsumer(factory, workload, number, arrivals)
+                : new JmsWorkers(factory, workload, number, arrivals);
     }
 
     /** Sends asynchronously and calls the listener on confirmation. Override it for a provider with another API. */
@@ -60,7 +63,20 @@ public class JmsProvider implements Provider {
         return session.createDurableSubscriber(topic, name, selector, false);
     }
 
-    static Letter letter(BytesMessage message) throws JMSException {
+    static Message message(Session session, Workload workload, Letter letter) throws JMSException {
+        if (workload.headers()) {
+            return OrderMessages.create(session, letter, workload.bodyBytes());
+        }
+        BytesMessage message = session.createBytesMessage();
+        message.writeBytes(workload.body(letter));
+        return message;
+    }
+
+    static Letter letter(Message received) throws JMSException {
+        if (received instanceof TextMessage order) {
+            return OrderMessages.read(order);
+        }
+        BytesMessage message = (BytesMessage) received;
         byte[] header = new byte[Letter.HEADER_BYTES];
         if (message.readBytes(header) < header.length) {
             throw new IllegalArgumentException(

@@ -34,6 +34,13 @@ final class JsonOrders {
         return json.toString().getBytes(StandardCharsets.UTF_8);
     }
 
+    /** So many characters, with different orders for each number. */
+    static String text(int length, long number) {
+        byte[] body = new byte[length];
+        fill(body, 0, number);
+        return new String(body, StandardCharsets.ISO_8859_1);
+    }
+
     /** Fills a body from an offset on, with different orders for each number. */
     static void fill(byte[] body, int from, long number) {
         int start = Math.floorMod(number * 7_919, POOL_BYTES / 2);

@@ -16,9 +16,9 @@ final class Producers {
      *
      * @param messages how many each sends at most
      */
-    Producers(Provider provider, Workload workload, SendPeriod span, long messages) {
+    Producers(Provider provider, Workload workload, SendPeriod span, long messages, Outstanding outstanding) {
         for (int i = 0; i < workload.producers(); i++) {
-            Sender sender = new Sender(provider, workload, i, span, messages);
+            Sender sender = new Sender(provider, workload, i, span, messages, outstanding);
             senders.add(sender);
             threads.add(new Thread(sender, "producer-" + i));
         }

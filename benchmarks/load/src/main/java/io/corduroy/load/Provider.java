@@ -22,6 +22,9 @@ public interface Provider {
         /** Starts delivery, one message at a time on any thread. */
         void start() throws Exception;
 
+        /** Announces the close, without waiting. */
+        default void stop() {}
+
         @Override
         void close() throws IOException;
     }

@@ -22,13 +22,15 @@ final class Receiver implements Provider.Arrivals {
     private final boolean logsDelays;
     private final Histogram latencies = new Histogram(3); // ns
     private final Receipts receipts;
+    private final Outstanding outstanding;
     private final AtomicReference<Exception> failure = new AtomicReference<>();
     private volatile long fromNs = Long.MAX_VALUE;
     private volatile long count;
     private volatile long lastNs;
     private long delayEndNs = Long.MIN_VALUE;
 
-    Receiver(Workload workload) {
+    Receiver(Workload workload, Outstanding outstanding) {
+        this.outstanding = outstanding;
         this.receipts = new Receipts(workload.destinationsPerProducer());
         this.logsDelays = workload.ratePerSecond() > 0;
     }
@@ -53,6 +55,7 @@ final class Receiver implements Provider.Arrivals {
         }
         lastNs = nowNs;
         count = receipts.count();
+        outstanding.onArrival();
     }
 
     @Override

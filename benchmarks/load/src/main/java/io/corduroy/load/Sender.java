@@ -11,12 +11,14 @@ final class Sender implements Runnable {
     private final int number;
     private final SendPeriod span;
     private final long messages;
+    private final Outstanding outstanding;
     private final AtomicReference<Exception> failure = new AtomicReference<>();
     private final Histogram sends = new Histogram(3);
     private volatile long confirmed;
 
     /** @param messages how many it sends at most */
-    Sender(Provider provider, Workload workload, int number, SendPeriod span, long messages) {
+    Sender(Provider provider, Workload workload, int number, SendPeriod span, long messages, Outstanding outstanding) {
+        this.outstanding = outstanding;
         this.provider = provider;
         this.workload = workload;
         this.number = number;
@@ -45,6 +47,7 @@ final class Sender implements Runnable {
             SendSchedule pace = new SendSchedule(startNs, workload.ratePerSecond(), number, workload.producers());
             long first = workload.saturate() ? saturate(outlet) : 0;
             long next = first;
+            outstanding.beforeSend(next);
             long lastNs = SendPeriod.NONE;
             for (long dueNs = pace.await(0);
                     next < messages && !span.isOver(dueNs, lastNs);
@@ -54,7 +57,7 @@ final class Sender implements Runnable {
                     sends.recordValue(Math.max(0, System.nanoTime() - dueNs));
                 }
                 lastNs = dueNs;
-                next++;
+                outstanding.beforeSend(++next);
             }
             outlet.finish();
             confirmed = next;

@@ -17,7 +17,7 @@ record SteadyLoad(Provider provider, Workload workload, BenchCallbacks bench) {
         try (inlets) {
             span = SendPeriod.of(workload, System.nanoTime() + LEAD_NS * workload.producers());
             inlets.start(span.fromNs());
-            Producers outlets = new Producers(provider, workload, span, Long.MAX_VALUE);
+            Producers outlets = new Producers(provider, workload, span, Long.MAX_VALUE, inlets.outstanding);
             SendSchedule.awaitNs(span.fromNs());
             bench.ask(BenchCallbacks.Request.BEGIN);
             judge = new Verifier(workload, outlets.awaitConfirmed());

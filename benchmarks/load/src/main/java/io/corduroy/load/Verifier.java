@@ -2,6 +2,7 @@ package io.corduroy.load;
 
 import java.util.BitSet;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.HdrHistogram.Histogram;
 
 /** Checks the received messages against the sent ones. */
@@ -18,7 +19,7 @@ final class Verifier {
     /** The expected number of arrivals over all consumers. */
     long arrivals() {
         long messages = expected.stream().mapToLong(BitSet::cardinality).sum();
-        return workload.destination() == Workload.Kind.QUEUE ? messages : messages * workload.consumers();
+        return messages * workload.copies();
     }
 
     /**
@@ -35,33 +36,30 @@ final class Verifier {
         for (Receiver receiver : receivers) {
             latencies.add(receiver.latencies());
             duplicates += receiver.receipts().duplicates();
-            disordered += receiver.receipts().disordered();
+            disordered += workload.keepsOrder() ? receiver.receipts().disordered() : 0;
         }
-        for (int producer = 0; producer < expected.size(); producer++) {
-            lost += lost(receivers, producer);
-            duplicates += sharedByTwo(receivers, producer);
+        for (int copy = 0; copy < workload.copies(); copy++) {
+            List<Receiver> sharing = IntStream.iterate(copy, at -> at < receivers.size(), at -> at + workload.copies())
+                    .mapToObj(receivers::get)
+                    .toList();
+            for (int producer = 0; producer < expected.size(); producer++) {
+                lost += lost(sharing, producer);
+                duplicates += sharedByTwo(sharing, producer);
+            }
         }
         return new Result(counted, seconds, lost, duplicates, disordered, latencies);
     }
 
-    /** A queue message must reach one consumer, and a topic message all of them. */
+    /** A message must reach one of the consumers that share a queue or a subscription. */
     private long lost(List<Receiver> receivers, int producer) {
-        long lost = 0;
         BitSet unreceived = (BitSet) expected.get(producer).clone();
-        for (Receiver receiver : receivers) {
-            BitSet missing = (BitSet) expected.get(producer).clone();
-            missing.andNot(receiver.receipts().of(producer));
-            lost += missing.cardinality();
-            unreceived.andNot(receiver.receipts().of(producer));
-        }
-        return workload.destination() == Workload.Kind.QUEUE ? unreceived.cardinality() : lost;
+        receivers.forEach(receiver -> unreceived.andNot(receiver.receipts().of(producer)));
+        return unreceived.cardinality();
     }
 
-    /** Counts the queue messages that two consumers received without a redelivered flag. */
+    /** Counts the messages that two of them received without a redelivered flag. */
     private long sharedByTwo(List<Receiver> receivers, int producer) {
-        if (workload.destination() != Workload.Kind.QUEUE) {
-            return 0;
-        }
+
         BitSet seen = new BitSet();
         long twice = 0;
         for (Receiver receiver : receivers) {

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
  * @param words the options that it was read from
  * @param shape the kind of load
  * @param destination queue or topic
+ * @param name what the destinations' names have before their numbers
  * @param destinations their number; producers and consumers are distributed over them
  * @param producers each with its own connection, session and thread
  * @param consumers likewise; on a topic each receives every message. With none, confirmed sends are counted
@@ -19,10 +20,14 @@ import java.util.stream.Stream;
  * @param largeEvery if not 0, one in this many bodies has 256 times {@code bodyBytes}
  * @param workMs how long a listener sleeps for each message
  * @param text whether bodies are realistic JSON instead of zeros
+ * @param headers whether messages are {@link OrderMessages} instead of bytes without properties
+ * @param commitEvery if not 0, consumers are {@link JmsWorkers} that commit so many messages at a time
+ * @param steps the number of queues that workers pass a message through
+ * @param outstanding if not 0, producers wait while about so many messages have not arrived
  * @param ratePerSecond total over all producers; 0 is unthrottled
  * @param saturate whether the warm-up is unthrottled, so that the rate begins with the measurement
  * @param acknowledgeEvery 0: {@code AUTO_ACKNOWLEDGE}; otherwise {@code CLIENT_ACKNOWLEDGE} after so many messages
- * @param shares if not 0, consumers use a selector that matches one in this many messages; or the number of groups
+ * @param shares if not 0, consumers use a selector that matches one in this many messages; or the number of groups or shared subscriptions
  * @param messages backlog size over all producers
  * @param pattern the calls of {@link Shape#PATTERN}
  * @param sharing what the consumer of {@link Shape#FLOW} has in common with the producers
@@ -39,6 +44,7 @@ public record Workload(
         List<String> words,
         Shape shape,
         Kind destination,
+        String name,
         int destinations,
         int producers,
         int consumers,
@@ -49,6 +55,10 @@ public record Workload(
         int largeEvery,
         int workMs,
         boolean text,
+        boolean headers,
+        int commitEvery,
+        int steps,
+        int outstanding,
         int ratePerSecond,
         boolean saturate,
         int acknowledgeEvery,
@@ -120,7 +130,9 @@ public record Workload(
         /** Each consumer gets it. */
         TOPIC,
         /** A topic with durable subscriptions. */
-        DURABLE
+        DURABLE,
+        /** A topic with {@code shares} shared durable subscriptions, over which the consumers are distributed. */
+        SHARED
     }
 
     /** How producers send. */
@@ -139,6 +151,7 @@ public record Workload(
                 options.words(),
                 options.choice("shape", Shape.STEADY),
                 options.choice("destination", Kind.QUEUE),
+                options.text("name", ""),
                 options.number("destinations", 1),
                 options.number("producers", 1),
                 options.number("consumers", 1),
@@ -149,6 +162,10 @@ public record Workload(
                 options.number("large-every", 0),
                 options.number("work-ms", 0),
                 options.flag("text", false),
+                options.flag("headers", false),
+                options.number("commit-every", 0),
+                options.number("steps", 1),
+                options.number("outstanding", 0),
                 options.number("rate", 0),
                 options.flag("saturate", false),
                 options.number("acknowledge-every", 0),
@@ -182,8 +199,15 @@ public record Workload(
             throw new IllegalArgumentException("a workload needs at least one of each: " + destinations
                     + " destinations, " + producers + " producers, window " + window + ", " + measureMs + " ms");
         }
-        if (shape == Shape.GROUPS && shares < 1) {
-            throw new IllegalArgumentException("shares must be the number of groups, not " + shares);
+        if ((shape == Shape.GROUPS || destination == Kind.SHARED) && shares < 1) {
+            throw new IllegalArgumentException("shares must be the number of groups or subscriptions, not " + shares);
+        }
+        if (commitEvery > 0 && (destination != Kind.QUEUE || consumers < destinations || steps < 1)) {
+            throw new IllegalArgumentException(
+                    "commit-every needs queues, a consumer for each of them, and at least one step");
+        }
+        if (outstanding > 0 && ratePerSecond > 0) {
+            throw new IllegalArgumentException("a fixed rate would hide its delays behind a limit; set outstanding=0");
         }
         if (bodyBytes < Letter.HEADER_BYTES) {
             throw new IllegalArgumentException(
@@ -205,9 +229,23 @@ public record Workload(
         return persistent ? DeliveryMode.PERSISTENT : DeliveryMode.NON_PERSISTENT;
     }
 
+    /** How many consumers get each message. Those whose numbers are equal modulo this share their messages. */
+    int copies() {
+        return switch (destination) {
+            case QUEUE -> 1;
+            case SHARED -> Math.min(shares, consumers);
+            case TOPIC, DURABLE -> consumers;
+        };
+    }
+
+    /** Whether a producer's messages must arrive in order. Workers that forward from one queue overtake each other. */
+    boolean keepsOrder() {
+        return steps == 1 || consumers <= destinations;
+    }
+
     /** The name of a destination. */
     public String destinationName(int index) {
-        return PREFIX + index % destinations;
+        return PREFIX + name + index % destinations;
     }
 
     /** How many each producer sends to, in turn. */

@@ -11,8 +11,8 @@ class VerifierTest {
     private static final Workload QUEUE = Workload.of("consumers=2");
     private static final Workload TOPIC = Workload.of("consumers=2", "destination=TOPIC");
 
-    private final Receiver one = new Receiver(QUEUE);
-    private final Receiver other = new Receiver(QUEUE);
+    private final Receiver one = new Receiver(QUEUE, new Outstanding(QUEUE));
+    private final Receiver other = new Receiver(QUEUE, new Outstanding(QUEUE));
 
     private Result judge(Workload workload, int sent) {
         BitSet confirmed = new BitSet();
@@ -34,6 +34,16 @@ class VerifierTest {
         one.arrived(new Letter(0, 0, 0), false);
 
         assertThat(judge(TOPIC, 1).lost()).isEqualTo(1);
+    }
+
+    @Test
+    void ofASharedSubscriptionOneConsumerHasToHaveIt() {
+        one.arrived(new Letter(0, 0, 0), false);
+
+        assertThat(judge(QUEUE.with("destination=SHARED", "shares=1"), 1).isRight())
+                .isTrue();
+        assertThat(judge(QUEUE.with("destination=SHARED", "shares=2"), 1).lost())
+                .isEqualTo(1);
     }
 
     @Test

@@ -64,7 +64,8 @@ public final class ArtemisServer {
                 .addAcceptorConfiguration(
                         "tcp",
                         "tcp://127.0.0.1:" + args[1]
-                                + (Boolean.getBoolean("contender.amqp") ? AMQP_OPTIONS : "?protocols=CORE"));
+                                + (Boolean.getBoolean("contender.amqp") ? AMQP_OPTIONS : "?protocols=CORE")
+                                + tlsOptions());
         int timeoutNs = synced ? syncedWriteNs(directory) : 0;
         if (journal == JournalType.ASYNCIO) {
             config.setJournalBufferTimeout_AIO(timeoutNs).setJournalMaxIO_AIO(4096);
@@ -87,6 +88,15 @@ public final class ArtemisServer {
         }
         System.out.println("settings: role=" + role + " journal=" + journal + " synced=" + synced + " bufferTimeoutNs="
                 + timeoutNs + " expiryScanMs=" + config.getMessageExpiryScanPeriod());
+    }
+
+    /** The port has TLS if the JVM has a key store. */
+    private static String tlsOptions() {
+        String keyStore = System.getProperty("javax.net.ssl.keyStore");
+        return keyStore == null
+                ? ""
+                : ";sslEnabled=true;keyStorePath=" + keyStore + ";keyStorePassword="
+                        + System.getProperty("javax.net.ssl.keyStorePassword");
     }
 
     /** Configures replication as in its manual ("High Availability and Failover"), without quorum voting. */

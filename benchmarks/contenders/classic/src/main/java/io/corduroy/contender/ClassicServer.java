@@ -47,8 +47,10 @@ public final class ClassicServer {
         broker.getSystemUsage().getMemoryUsage().setPercentOfJvmHeap(HEAP_PERCENT);
         broker.getSystemUsage().getStoreUsage().setLimit(STORE_BYTES);
         broker.getSystemUsage().getTempUsage().setLimit(TEMPORARY_BYTES);
-        broker.addConnector((Boolean.getBoolean("contender.amqp") ? "amqp" : "tcp") + "://127.0.0.1:" + args[1]
-                + "?maximumConnections=1000&wireFormat.maxFrameSize=104857600");
+        boolean tls = System.getProperty("javax.net.ssl.keyStore") != null;
+        String plain = Boolean.getBoolean("contender.amqp") ? "amqp" : "tcp";
+        broker.addConnector((tls ? plain.replace("amqp", "amqp+ssl").replace("tcp", "ssl") : plain) + "://127.0.0.1:"
+                + args[1] + "?maximumConnections=1000&wireFormat.maxFrameSize=104857600");
         Long expiryScanMs = Long.getLong("contender.expiryScanMs");
         if (expiryScanMs != null) {
             broker.setDestinationPolicy(dispatchPolicy(expiryScanMs));

@@ -59,6 +59,9 @@ record Plan(Setup setup, Workload workload, boolean fresh, int settleMs, int lea
         boolean plain = workload.neighbour() == Neighbour.NONE
                 && workload.persistent()
                 && workload.shares() == 0
+                && !workload.headers()
+                && workload.commitEvery() == 0
+                && !setup.tls()
                 && workload.acknowledgeEvery() == 0;
         return plain
                 && (setup.broker() == Broker.KAFKA

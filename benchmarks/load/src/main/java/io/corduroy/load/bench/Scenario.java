@@ -27,6 +27,8 @@ record Scenario(String name, Method method, List<String> options) {
     private static final Map<String, Supplier<List<Scenario>>> FAMILIES = new TreeMap<>(Map.of(
             "patterns",
             Scenario::patterns,
+            "services",
+            Scenario::services,
             "flow",
             FlowMatrix::cells,
             "grid",
@@ -38,11 +40,11 @@ record Scenario(String name, Method method, List<String> options) {
         String window = " style=WINDOW window=256";
         String backlog = "shape=BACKLOG fresh=true ";
         for (int producers : new int[] {1, 8, 32}) {
-            add("blocking-" + producers, "producers=" + producers);
+            add("blocking-" + producers, "outstanding=2000 producers=" + producers);
         }
         add("blocking-1-fresh", "fresh=true warmup-ms=6000");
         add("blocking-32-processes", "drivers=4 producers=8 warmup-ms=40000");
-        add("hot-queue", "producers=32 consumers=4");
+        add("hot-queue", "producers=32 consumers=4 outstanding=2000");
         add("window-256", window);
         add("transacted-1", "style=TRANSACTED window=1");
         add("transacted-100", "style=TRANSACTED window=100");
@@ -105,6 +107,26 @@ record Scenario(String name, Method method, List<String> options) {
                     "shape=PATTERN pattern=TRANSACTED_FORWARD set=node.partitions=6" + queues + slowDisk);
         }
         patterns().forEach(Scenario::add);
+        services().forEach(Scenario::add);
+    }
+
+    /** Loads under the conditions of production. Each has its own destinations, so that they can follow each other. */
+    private static List<Scenario> services() {
+        return List.of(
+                service("listeners", "producers=32 consumers=8 destinations=8"),
+                service("workers", "producers=16 consumers=16 commit-every=1"),
+                service("pipeline", "producers=8 consumers=8 commit-every=1 steps=3"),
+                service("topic", "producers=16 destination=SHARED shares=5 consumers=10"),
+                service(
+                        "batches",
+                        "producers=4 style=TRANSACTED window=200 consumers=4 commit-every=200 outstanding=4000"));
+    }
+
+    private static Scenario service(String name, String load) {
+        return of(
+                "service-" + name,
+                Method.ROUNDS,
+                "tls=true own-sockets=true headers=true outstanding=2000 name=" + name + " " + load);
     }
 
     private static List<Scenario> patterns() {

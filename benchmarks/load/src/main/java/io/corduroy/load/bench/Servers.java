@@ -47,6 +47,9 @@ final class Servers implements AutoCloseable {
                 .limit(setup.servers())
                 .toList();
         setup.delays().compile(directory);
+        if (setup.tls()) {
+            new TlsKey(directory).create();
+        }
         for (int index = 0; setup.delays().diskBudget() && index < setup.servers(); index++) {
             budgets.add(new DiskBudget(directory.resolve("budget-" + index)));
         }
@@ -90,7 +93,11 @@ final class Servers implements AutoCloseable {
     /** The command line of a driver whose connections have the same delays. */
     List<String> driverCommand(List<String> furtherVm) throws IOException {
         List<String> command = setup.delays().environment(directory, network, false);
-        command.addAll(setup.driverCommand(ports, furtherVm));
+        List<String> vm = new ArrayList<>(furtherVm);
+        if (setup.tls()) {
+            vm.addAll(new TlsKey(directory).vm("trustStore"));
+        }
+        command.addAll(setup.driverCommand(ports, vm));
         return command;
     }
 

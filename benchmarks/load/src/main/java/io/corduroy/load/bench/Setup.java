@@ -29,6 +29,8 @@ import java.util.stream.Stream;
  * @param jars the class path of a client that no module has
  * @param address the format of the URL, which takes the servers' ports
  * @param smallPrefetch whether consumers prefetch so little that many of them do not hold a whole backlog
+ * @param tls whether clients connect with TLS
+ * @param ownSockets whether each connection of Corduroy's client has its own socket, as if it were in a process of its own
  * @param pinned whether the servers share one processor and the drivers another
  * @param paused whether the servers are stopped during the other contenders' turns, because they may never become idle
  */
@@ -52,6 +54,8 @@ record Setup(
         String address,
         List<String> urlOptions,
         boolean smallPrefetch,
+        boolean tls,
+        boolean ownSockets,
         boolean pinned,
         boolean paused,
         Delays delays) {
@@ -87,6 +91,8 @@ record Setup(
                 options.text("address", client.address),
                 options.list("url"),
                 options.flag("small-prefetch", false),
+                options.flag("tls", false),
+                options.flag("own-sockets", false),
                 options.flag("pinned", true),
                 options.flag("paused", false),
                 new Delays(
@@ -148,6 +154,9 @@ record Setup(
                     .mapToObj(node -> (node + 1) + "=127.0.0.1:" + (ports.get(node) + CLUSTER_PORT))
                     .collect(Collectors.joining(",", "cluster.nodes=", "")));
         }
+        if (tls) {
+            all.addAll(new TlsKey(data.getParent()).settings());
+        }
         all.addAll(settings);
         List<String> command = launcher();
         command.addAll(List.of("server", "start", "--data", data.toString()));
@@ -158,6 +167,9 @@ record Setup(
     private List<String> peerCommand(int index, List<Integer> ports, Path data) throws IOException {
         List<String> options = new ArrayList<>(broker.vm());
         options.addAll(vm);
+        if (tls) {
+            options.addAll(new TlsKey(data.getParent()).vm("keyStore"));
+        }
         Path libraries = target(HERE, broker.module).resolve("native/lib/linux-x86_64");
         if (Files.isDirectory(libraries)) {
             options.add("-Djava.library.path=" + libraries); // unpacked by its build
@@ -179,7 +191,11 @@ record Setup(
         if (smallPrefetch && broker != Broker.RUNNING) {
             options.add(client.smallPrefetch);
         }
-        return address.formatted(ports.toArray()) + (options.isEmpty() ? "" : "?" + String.join("&", options));
+        if (ownSockets && client == Client.CORDUROY) {
+            options.add("multiplex=false");
+        }
+        String url = address.formatted(ports.toArray()) + (options.isEmpty() ? "" : "?" + String.join("&", options));
+        return tls ? TlsKey.secured(client, url) : url;
     }
 
     /** The command line of a driver. Its code is that of this process, wherever its client comes from. */
