@@ -21,54 +21,57 @@ final class DirectWriter {
 
     private final SocketChannel socket;
     private final FrameBatch batch = new FrameBatch();
+    private final @Nullable DirectTls tls;
     private int partBytes;
 
-    private DirectWriter(SocketChannel socket) {
+    private DirectWriter(SocketChannel socket, @Nullable DirectTls tls) {
         this.socket = socket;
+        this.tls = tls;
     }
 
-    /** Null if all writes have to pass through the channel's pipeline. */
+    /** Null if all writes have to pass through the channel's pipeline. Call it on the loop, after the TLS handshake. */
     static @Nullable DirectWriter of(Channel channel) {
-        return channel instanceof JdkChannel ours && channel.pipeline().get(SslHandler.class) == null
-                ? new DirectWriter(ours.jdk())
-                : null;
+        if (!(channel instanceof JdkChannel ours)) {
+            return null;
+        }
+        SslHandler handler = channel.pipeline().get(SslHandler.class);
+        DirectTls tls = handler == null ? null : new DirectTls(channel, handler.engine());
+        if (tls != null) {
+            channel.pipeline().addFirst(tls);
+        }
+        return new DirectWriter(ours.jdk(), tls);
     }
 
-    /** Returns how many frames the socket took whole. Of the next one it took {@link #partBytes}. */
-    <F> int write(FrameCodec<F> codec, List<F> frames) {
+    /** Returns whether the socket took the frames whole. If not, they must follow through the pipeline, without {@link #partBytes}. */
+    <F> boolean write(FrameCodec<F> codec, List<F> frames) {
         partBytes = 0;
         batch.clear();
         try {
             for (int i = 0; i < frames.size(); i++) {
                 F frame = frames.get(i);
                 if (batch.sizeBytes() + codec.sizeOf(frame) > MAX_BYTES) {
-                    return 0;
+                    return false;
                 }
                 batch.add(codec, frame);
             }
         } catch (RuntimeException e) {
-            return 0; // the loop repeats the attempt, and closes the link with the reason
+            return false; // the loop repeats the attempt, and closes the link with the reason
         }
         ByteBuffer bytes = batch.fields();
-        write(bytes);
-        if (!bytes.hasRemaining()) {
-            return frames.size();
-        }
-        int whole = 0;
-        int start = 0;
-        for (; start + Integer.BYTES + bytes.getInt(start) <= bytes.position(); whole++) {
-            start += Integer.BYTES + bytes.getInt(start);
-        }
-        partBytes = bytes.position() - start;
+        boolean whole = write(bytes);
+        partBytes = bytes.position();
         return whole;
     }
 
-    /** Advances the buffer's position by what the socket takes. */
-    void write(ByteBuffer bytes) {
+    /** Returns whether the socket took all bytes. If not, a write of the remaining ones must follow through the pipeline, even of none. */
+    boolean write(ByteBuffer bytes) {
         try {
-            socket.write(bytes);
+            if (tls == null) {
+                socket.write(bytes);
+            }
+            return (tls == null || tls.write(bytes, socket)) && !bytes.hasRemaining();
         } catch (IOException e) {
-            // Netty repeats the attempt, and the link closes with the reason.
+            return false; // Netty repeats the attempt, and the link closes with the reason
         }
     }
 

@@ -79,7 +79,7 @@ final class TcpSender<F> {
     /** The value of {@code writtenBytes} when the last dispatched message is written. */
     private final AtomicLong dispatchedEndBytes = new AtomicLong();
 
-    /** How much of the first queued frame was written directly. */
+    /** How much of the first queued frames was written directly. */
     private volatile int headWrittenBytes;
 
     // Owned by the loop.
@@ -125,14 +125,13 @@ final class TcpSender<F> {
     void sendNow(List<F> frames) {
         synchronized (directLock) {
             DirectWriter writer = direct;
-            int whole = 0;
             if (writer != null && isAllWritten()) {
-                whole = writer.write(codec, frames);
-                if (whole < frames.size()) {
-                    headWrittenBytes = writer.partBytes();
+                if (writer.write(codec, frames)) {
+                    return;
                 }
+                headWrittenBytes = writer.partBytes();
             }
-            for (int i = whole; i < frames.size(); i++) {
+            for (int i = 0; i < frames.size(); i++) {
                 send(frames.get(i));
             }
         }
@@ -233,6 +232,9 @@ final class TcpSender<F> {
     /** Drops what has not been encoded; nothing is written from now on. */
     void stop() {
         stopped = true;
+        synchronized (directLock) { // a direct write ends before TLS writes its last record
+            direct = null;
+        }
         queue.clear();
         runWaiters();
     }
@@ -337,18 +339,19 @@ final class TcpSender<F> {
             return queuedBytes;
         }
         batchedBytes += queuedBytes;
-        int written = headWrittenBytes;
+        int head = headWrittenBytes;
+        int written = (int) Math.min(head, batch.sizeBytes()); // the sender may not have queued all its frames yet
         if (written > 0) {
-            headWrittenBytes = 0;
+            headWrittenBytes = head - written;
         }
         DirectWriter writer = direct;
         if (writer != null
                 && batchesUnderWay == 0
                 && !batch.hasPayloads()) { // other threads write only to an empty queue
             ByteBuffer bytes = batch.fields().position(written);
-            writer.write(bytes);
+            boolean whole = writer.write(bytes);
             written = bytes.position();
-            if (!bytes.hasRemaining()) {
+            if (whole) {
                 batch.clear();
                 onWritten(null, queuedBytes);
                 return queuedBytes;

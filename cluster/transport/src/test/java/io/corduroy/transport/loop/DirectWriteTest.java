@@ -17,8 +17,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 @SuppressWarnings("try") // a listener is only held open
 @Tag("slow")
@@ -42,11 +42,15 @@ class DirectWriteTest {
         return road;
     }
 
-    @Test
-    void anInterruptedThreadWritesWhileTheLoopIsBusy() throws Exception {
+    @ParameterizedTest
+    @EnumSource(names = {"TCP", "TLS"})
+    void anInterruptedThreadWritesWhileTheLoopIsBusy(Wire wire) throws Exception {
         CompletableFuture<Boolean> free = new CompletableFuture<>();
-        try (Wire.Road unused = connect(Wire.TCP)) {
+        try (Wire.Road unused = connect(wire)) {
             Link<Note> link = client.link();
+            server.link().send(Note.of(0)); // behind the last record of the handshake
+            client.next();
+            CompletableFuture.runAsync(() -> {}, link.loop()).get();
             link.loop().execute(free::join);
             Thread.currentThread().interrupt();
             link.sendNow(List.of(Note.of(1)));
@@ -62,9 +66,9 @@ class DirectWriteTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {1, 2, 7})
-    void theLoopFinishesFramesThatAFullSocketTookInPart(int perWrite) throws Exception {
-        try (Wire.Road unused = connect(Wire.TCP)) {
+    @CsvSource({"TCP, 1", "TCP, 2", "TCP, 7", "TLS, 1", "TLS, 2", "TLS, 7"})
+    void theLoopFinishesFramesThatAFullSocketTookInPart(Wire wire, int perWrite) throws Exception {
+        try (Wire.Road unused = connect(wire)) {
             server.link().pauseReading();
             int bytes = 7_801 / perWrite;
             int sent = 0;
@@ -105,9 +109,10 @@ class DirectWriteTest {
         }
     }
 
-    @Test
-    void theLoopFinishesItsOwnBatchThatAFullSocketTookInPart() throws Exception {
-        try (Wire.Road unused = connect(Wire.TCP)) {
+    @ParameterizedTest
+    @EnumSource(names = {"TCP", "TLS"})
+    void theLoopFinishesItsOwnBatchThatAFullSocketTookInPart(Wire wire) throws Exception {
+        try (Wire.Road unused = connect(wire)) {
             server.link().pauseReading();
             int sent = 0;
             while (client.link().isWritable()) {

@@ -95,7 +95,7 @@ public interface LinkConnector extends AutoCloseable {
 
             @Override
             public boolean writesDirectly() {
-                return url.scheme() != BrokerUrl.Scheme.TLS;
+                return true;
             }
 
             @Override
