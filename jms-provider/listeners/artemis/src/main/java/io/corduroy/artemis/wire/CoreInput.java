@@ -4,6 +4,8 @@ import io.corduroy.transport.codec.MalformedFrameException;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +17,9 @@ public final class CoreInput {
 
     /** A longer string is written like a text. Those in between are in Java's modified UTF-8. */
     static final int MANY_CHARS = 0xfff;
+
+    /** A character of a text in a byte array. A buffer's view costs more than a short text does. */
+    static final VarHandle CHAR = MethodHandles.byteArrayViewVarHandle(char[].class, ByteOrder.LITTLE_ENDIAN);
 
     private final ByteBuffer in;
 
@@ -78,11 +83,18 @@ public final class CoreInput {
 
     /** Artemis' {@code SimpleString}: the length in bytes, then UTF-16, little-endian. */
     public String readText() throws MalformedFrameException {
-        ByteBuffer bytes = readSized();
-        if (bytes.remaining() % 2 != 0) {
+        int length = readInt();
+        int start = require(length).arrayOffset() + in.position();
+        if (length % 2 != 0) {
             throw new MalformedFrameException("a text has an odd number of bytes");
         }
-        return bytes.order(ByteOrder.LITTLE_ENDIAN).asCharBuffer().toString();
+        in.position(in.position() + length);
+        byte[] bytes = in.array();
+        char[] chars = new char[length / 2];
+        for (int i = 0; i < chars.length; i++) {
+            chars[i] = (char) CHAR.get(bytes, start + 2 * i);
+        }
+        return new String(chars);
     }
 
     /** The length in characters, then one of three encodings. */

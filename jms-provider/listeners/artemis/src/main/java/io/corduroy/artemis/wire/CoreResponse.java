@@ -19,7 +19,7 @@ public sealed interface CoreResponse {
     /** Writes the header, which has the packet's type, and then the fields. */
     void write(WireOutput out, long channel);
 
-    /** The size of its large field, which saves growing the buffer. */
+    /** About the size of its large fields, which saves growing the buffer. */
     default int payloadBytes() {
         return 0;
     }
@@ -218,9 +218,13 @@ public sealed interface CoreResponse {
 
     /** A whole message. */
     record Deliver(long consumer, int deliveryCount, CoreWireMessage message) implements CoreResponse {
+        private static final int USUAL_PROPERTY_BYTES = 64;
+
         @Override
         public int payloadBytes() {
-            return message.body().remaining() + 1;
+            return message.body().remaining()
+                    + USUAL_PROPERTY_BYTES * message.properties().size()
+                    + 1;
         }
 
         @Override

@@ -1,7 +1,6 @@
 package io.corduroy.artemis.wire;
 
 import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import org.jspecify.annotations.Nullable;
 
 /** Writes what {@link CoreInput} reads. */
@@ -74,11 +73,12 @@ public final class WireOutput {
 
     WireOutput writeText(String text) {
         int bytes = Math.multiplyExact(2, text.length());
-        ByteBuffer target = writeInt(bytes).room(bytes).order(ByteOrder.LITTLE_ENDIAN);
+        byte[] target = writeInt(bytes).room(bytes).array();
+        int start = out.position();
         for (int i = 0; i < text.length(); i++) {
-            target.putChar(text.charAt(i));
+            CoreInput.CHAR.set(target, start + 2 * i, text.charAt(i));
         }
-        target.order(ByteOrder.BIG_ENDIAN);
+        out.position(start + bytes);
         return this;
     }
 
