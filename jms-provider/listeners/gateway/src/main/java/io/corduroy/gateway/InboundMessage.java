@@ -8,7 +8,6 @@ import io.corduroy.protocol.message.ForeignHeader;
 import io.corduroy.protocol.stream.Streams;
 import io.corduroy.protocol.value.MessageIdentity;
 import java.nio.ByteBuffer;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -45,8 +44,7 @@ public record InboundMessage(Delivery delivery, EncodedMessage head, ByteBuffer 
 
     /** A new map of the sender's properties, the origin and the position in a stream. */
     public Map<String, @Nullable Object> properties() {
-        Map<String, @Nullable Object> all = new LinkedHashMap<>();
-        head.forEachProperty(all::put);
+        Map<String, @Nullable Object> all = head.properties();
         if (origin().isElsewhere()) {
             all.put(Origin.REASON_PROPERTY, origin().reason());
             if (!origin().destination().isEmpty()) {

@@ -2,9 +2,8 @@ package io.corduroy.protocol.message;
 
 import io.corduroy.protocol.DestinationName;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -235,11 +234,15 @@ public final class EncodedMessage {
         }
     }
 
-    /** A new list of all property names, in the sender's order. */
-    public List<String> propertyNames() {
-        List<String> names = new ArrayList<>();
-        forEachProperty((name, value) -> names.add(name));
-        return names;
+    /** A new map of all properties, in the sender's order. Of two with one name, the first counts. */
+    public Map<String, @Nullable Object> properties() {
+        Map<String, @Nullable Object> all = new LinkedHashMap<>();
+        forEachProperty((name, value) -> {
+            if (!all.containsKey(name)) {
+                all.put(name, value);
+            }
+        });
+        return all;
     }
 
     private Optional<String> readString(int field) {

@@ -22,7 +22,7 @@ class PlainMessageTest {
         }
         EncodedMessage general = EncodedMessage.of(message);
         assertThat(general.bodyType()).isIn(BodyType.BYTES, BodyType.TEXT);
-        assertThat(general.propertyNames()).isEmpty();
+        assertThat(general.properties().keySet()).isEmpty();
         assertThat(ByteBuffer.wrap(bytes, plain.bodyAt(), bytes.length - plain.bodyAt()))
                 .isEqualTo(general.body());
         assertThat(plain.groupIdBytes() < 0 ? null : ByteBuffer.wrap(bytes, plain.groupIdAt(), plain.groupIdBytes()))

@@ -23,7 +23,7 @@ final class SameMessage {
         assertThat(message.type()).isEqualTo(fields.type);
         assertThat(message.groupId()).isEqualTo(fields.groupId);
         assertThat(message.groupSeq()).isEqualTo(fields.groupSeq);
-        assertThat(message.propertyNames()).containsExactlyElementsOf(fields.properties.keySet());
+        assertThat(message.properties().keySet()).containsExactlyElementsOf(fields.properties.keySet());
         List<@Nullable Object> values = new ArrayList<>();
         message.forEachProperty((name, value) -> {
             values.add(value);

@@ -16,7 +16,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The properties of one message. Those of a received message stay encoded, each is decoded when it is asked for, and
+ * The properties of one message. Those of a received message stay encoded until they or their names are asked for, and
  * they are read-only until cleared (Jakarta Messaging 3.1, 3.5.3 and 3.10).
  */
 final class MessageProperties {
@@ -26,6 +26,9 @@ final class MessageProperties {
 
     private Map<String, @Nullable Object> values = Map.of(); // replaced at the first change: most messages are read
     private @Nullable EncodedMessage received;
+    /** All received ones, once their names were asked for. A search for each would take quadratic time. */
+    private @Nullable Map<String, @Nullable Object> decoded;
+
     private int deliveryCount;
     private int streamPartition;
     private long streamOffset = -1; // negative unless it was received from a stream
@@ -41,6 +44,7 @@ final class MessageProperties {
 
     void receive(EncodedMessage message) {
         received = message;
+        decoded = null;
     }
 
     /**
@@ -92,6 +96,7 @@ final class MessageProperties {
 
     void clear() {
         received = null;
+        decoded = null;
         sender = Map.of();
         withheld = List.of();
         delivery = Map.of();
@@ -137,7 +142,7 @@ final class MessageProperties {
                 received.groupSeq().isPresent() ? received.groupSeq().getAsInt() : null;
             case VendorProperties.SCHEDULED_DELAY -> null; // an older client has sent it along
             default -> {
-                Object value = received.property(name);
+                Object value = decoded == null ? received.property(name) : decoded.get(name);
                 if (value == null) {
                     VendorProperties.PROCESS.onMissing(name);
                 }
@@ -177,7 +182,8 @@ final class MessageProperties {
     List<String> names() {
         List<String> names = new ArrayList<>(values.keySet());
         if (received != null) {
-            names.addAll(received.propertyNames());
+            decoded = decoded == null ? received.properties() : decoded;
+            names.addAll(decoded.keySet());
             received.groupId().ifPresent(id -> names.add(PropertyNames.GROUP_ID));
             received.groupSeq().ifPresent(sequence -> names.add(PropertyNames.GROUP_SEQ));
         }

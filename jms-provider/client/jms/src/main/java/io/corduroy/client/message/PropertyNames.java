@@ -96,8 +96,11 @@ final class PropertyNames {
     }
 
     private static boolean isIdentifier(String name) {
-        return Character.isJavaIdentifierStart(name.codePointAt(0))
-                && name.codePoints().allMatch(Character::isJavaIdentifierPart);
+        int at = 0;
+        while (at < name.length() && Character.isJavaIdentifierPart(name.codePointAt(at))) {
+            at += Character.charCount(name.codePointAt(at));
+        }
+        return at == name.length() && Character.isJavaIdentifierStart(name.codePointAt(0));
     }
 
     private static JMSException refused(String name, String reason) {

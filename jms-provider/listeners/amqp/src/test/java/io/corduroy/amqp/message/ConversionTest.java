@@ -101,7 +101,7 @@ class ConversionTest {
         assertThat(view.replyTo()).isEmpty();
         assertThat(view.groupId()).isEmpty();
         assertThat(view.groupSeq()).isEmpty();
-        assertThat(view.propertyNames()).isEmpty();
+        assertThat(view.properties().keySet()).isEmpty();
     }
 
     @ParameterizedTest
@@ -155,7 +155,7 @@ class ConversionTest {
         MessageFields forwarded = new MessageFields();
         view.forEachProperty(forwarded::property);
 
-        assertThat(view.propertyNames())
+        assertThat(view.properties().keySet())
                 .containsExactly("JMS_AMQP_ContentType", "JMS_AMQP_ContentEncoding", "JMS_AMQP_ReplyToGroupID");
         assertThat(delivered(forwarded).properties())
                 .extracting(Properties::getContentType, Properties::getContentEncoding, Properties::getReplyToGroupId)

@@ -117,7 +117,7 @@ class RecordMappingTest {
             while (stored.next()) {
                 ByteBuffer message = stored.message();
                 EncodedMessage.of(message).validate();
-                assertThat(EncodedMessage.of(message).propertyNames()).isSubsetOf("a", "b", "c-d", "ü");
+                assertThat(EncodedMessage.of(message).properties().keySet()).isSubsetOf("a", "b", "c-d", "ü");
                 writer.add(
                         writer.nextOffset(),
                         stored.timestampMs(),
