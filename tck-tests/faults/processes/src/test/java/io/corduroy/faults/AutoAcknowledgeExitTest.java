@@ -1,5 +1,9 @@
 package io.corduroy.faults;
 
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.io.TempDir;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.client.AdminConnection;
@@ -60,9 +64,23 @@ class AutoAcknowledgeExitTest {
     @ParameterizedTest
     @CsvSource({"receive, 25", "listener, 25", "receive, 777", "listener, 777", "listener, 1000"})
     void atMostTheLastMessageIsLeft(String style, int consumed) throws Exception {
-        try (Node node = Node.start(
-                NodeConfig.defaults().with("node.id", "7104", "test").with("listen.address", "127.0.0.1:0", "test"))) {
-            String url = node.listen();
+check(NodeConfig.defaults(), "", style, consumed);
+}
+
+@ParameterizedTest
+@CsvSource({"receive, 777", "listener, 777"})
+void alsoWithTls(String style, int consumed, @TempDir Path directory) throws Exception {
+String store = directory.resolve("server.p12").toString();
+String generate = "-genkeypair -keyalg EC -dname CN=server -ext SAN=dns:localhost,ip:127.0.0.1 -storepass changeit -keystore";
+CommandProcess.runJdkTool("keytool", Stream.concat(Stream.of(generate.split(" ", -1)), Stream.of(store)).toList()).succeeded();
+NodeConfig encrypted = NodeConfig.parse("test", "tls: {enabled: true, key-store: '%s', key-store-password: changeit}".formatted(store));
+
+check(encrypted, "?tls.trustStorePassword=changeit&tls.trustStore=" + store, style, consumed);
+}
+
+private static void check(NodeConfig config, String options, String style, int consumed) throws Exception {
+try (Node node = Node.start(config.with("node.id", "7104", "test").with("listen.address", "127.0.0.1:0", "test"))) {
+String url = node.listen() + options;
             try (AdminConnection admin = (AdminConnection) new CorduroyConnectionFactory(url).createConnection()) {
                 Session session = admin.createSession();
                 MessageProducer producer = session.createProducer(session.createQueue("orders"));
