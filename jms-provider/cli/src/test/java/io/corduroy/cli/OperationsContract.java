@@ -183,6 +183,50 @@ abstract class OperationsContract {
     }
 
     @Test
+    void theDryRunOfARetryPredictsWhatFitsOnAnyLogPartition() throws Exception {
+        Session session = session(Session.SESSION_TRANSACTED);
+        run("queue", "create", "failed", "--layout", "1");
+        for (String log : List.of("1", "2", "3")) {
+            String name = "limited" + log;
+            run("queue", "create", name, "--layout", log, "--max-deliveries", "1", "--dead-letter-queue", "failed");
+            failTwice(session, session.createConsumer(session.createQueue(name)), session.createQueue(name));
+        }
+        Await.until("all have failed", () -> diagnose("failed").equals(List.of("no-consumer 6")));
+        run("queue", "alter", "limited1", "--max-bytes", "1");
+        run("queue", "alter", "limited2", "--max-bytes", "1");
+        run("queue", "alter", "limited3", "--max-messages", "1");
+
+        for (String dryRun : List.of("true", "false")) {
+            Map<String, String> arguments = Map.of("name", "failed", "dry-run", dryRun);
+            assertThat(table(AdminVerb.MESSAGE_RETRY, arguments, "target", "affected", "skipped"))
+                    .containsExactlyInAnyOrder("limited1 1 1", "limited2 1 1", "limited3 1 1");
+        }
+    }
+
+    @Test
+    void theDryRunOfAPurgeCountsAllPartitionsAndRemovesNothing() throws Exception {
+        run("queue", "create", "counted", "--partitions", "3");
+        Session session = session(Session.AUTO_ACKNOWLEDGE);
+        sendGroups(session, session.createQueue("counted"));
+        MessageProducer producer = session.createProducer(session.createQueue("counted"));
+        producer.setDeliveryDelay(3_600_000);
+        producer.send(session.createMessage());
+
+        for (List<String> expected : List.of(
+                List.of("delayed", "true", "1"),
+                List.of("available-only", "true", "12"),
+                List.of("limit", "7", "7"),
+                List.of("selector", "JMSPriority > 0", "13"))) {
+            Map<String, String> arguments =
+                    Map.of("name", "counted", "dry-run", "true", expected.get(0), expected.get(1));
+            assertThat(table(AdminVerb.MESSAGE_PURGE, arguments, "affected")).containsExactly(expected.get(2));
+        }
+
+        assertThat(table(AdminVerb.MESSAGE_PURGE, Map.of("name", "counted"), "affected"))
+                .containsExactly("13");
+    }
+
+    @Test
     void queuesOfAnyLayoutAreRewoundForkedAndTraced() throws Exception {
         for (String partitions : List.of("1", "3", "5")) {
             String name = "kept" + partitions;

@@ -2,6 +2,7 @@ package io.corduroy.broker.admin;
 
 import io.corduroy.broker.delivery.Dispatcher;
 import io.corduroy.broker.delivery.QueueDiagnosis;
+import io.corduroy.broker.destination.Backlog;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.client.ClientState;
 import io.corduroy.broker.state.destination.Destination;
@@ -70,6 +71,7 @@ public final class AdminTables {
         row.set(AdminColumn.DEAD_LETTERED, traffic.deadLettered());
         row.set(AdminColumn.DROPPED, traffic.dropped());
         row.set(AdminColumn.BLOCKED_PRODUCERS, destination.blockedProducerCount());
+        row.set(AdminColumn.FULL, !verb.isList() && Backlog.of(destination).isFull());
         putUse(verb, row, destination.usedMs(), totals.consumers > 0, wallClockMs);
         row.set(AdminColumn.PAUSED, destination.settings().paused());
         if (row.containsKey(DestinationSetting.MAX_DELIVERIES.key())) { // lists have no other setting

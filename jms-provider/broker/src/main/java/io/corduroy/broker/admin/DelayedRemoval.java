@@ -17,6 +17,7 @@ import io.corduroy.broker.state.selector.SelectorView;
 import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.log.RecordBatch;
 import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.admin.AdminArgument;
 import io.corduroy.protocol.destination.Origin;
 import io.corduroy.protocol.value.ErrorCode;
 import io.corduroy.selector.Selector;
@@ -160,7 +161,9 @@ final class DelayedRemoval implements IncrementalTasks.SteppedTask, Dispatcher.R
         if (verdict != Verdict.UNDECIDED) {
             scan.pass(found);
         }
-        if (verdict == Verdict.MATCH && (room == null || room.admits(bytes))) {
+        if (verdict == Verdict.MATCH && call.request().flag(AdminArgument.DRY_RUN)) {
+            changed++;
+        } else if (verdict == Verdict.MATCH && (room == null || room.admits(bytes))) {
             slice.add(found.entry());
         }
         return true;

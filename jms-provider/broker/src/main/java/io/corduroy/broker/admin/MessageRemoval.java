@@ -161,7 +161,7 @@ final class MessageRemoval implements IncrementalTasks.SteppedTask, Dispatcher.R
             looked++;
         }
         remove(taken);
-        if (room != null) {
+        if (room != null && counted == null) {
             room.onAppended();
         }
         if (waiting) {
@@ -246,12 +246,12 @@ final class MessageRemoval implements IncrementalTasks.SteppedTask, Dispatcher.R
         }
         next[lane] = verdict == Verdict.UNDECIDED ? sequence : sequence + 1;
         if (verdict == Verdict.MATCH) {
-            if (counted != null) {
-                removed++;
+            if (room != null && !room.admits(bytes)) {
                 left--;
                 return true;
             }
-            if (room != null && !room.admits(bytes)) {
+            if (counted != null) {
+                removed++;
                 left--;
                 return true;
             }

@@ -60,7 +60,11 @@ final class MessageVerbs {
         if (call.request().flag(AdminArgument.DELAYED_ONLY)) {
             return changeDelayed(call, DelayedChange.Action.DELETE);
         }
-        return delayedFirst(call, delayedEnds(call), purge(call, count -> respondAffected(call, count)));
+        MessageRemoval available = purge(call, count -> respondAffected(call, count));
+        if (call.request().flag(AdminArgument.DRY_RUN)) {
+            available.onlyCount((ends, count) -> respondAffected(call, count));
+        }
+        return delayedFirst(call, delayedEnds(call), available);
     }
 
     /** The task of a move that is no step of an operation. */
@@ -144,18 +148,35 @@ final class MessageVerbs {
         Predicate<Origin> wanted =
                 origin -> only.map(origin.destination()::equals).orElse(true);
         if (call.request().flag(AdminArgument.DRY_RUN)) {
-            OriginCounts counts = new OriginCounts();
-            return purge(call, none -> call.respond(counts.rows())).restrictTo(origin -> {
-                if (wanted.test(origin)) {
-                    counts.add(origin);
-                }
-                return false; // nothing is removed
-            });
+            return countRetry(call, wanted);
         }
         if (only.isEmpty()) {
             throw RequestRefused.invalid("a retry on one partition requires dry-run or only-to");
         }
         return move(call, AdminArgument.ONLY_TO, withinLimits).restrictTo(wanted);
+    }
+
+    /** Counts by origin. If the request names one queue, its row also says how many messages would not fit there. */
+    private MessageRemoval countRetry(AdminCall call, Predicate<Origin> wanted) throws RequestRefused {
+        Destination from = destinations.source(call).destination();
+        Optional<MoveRoom> room = call.request()
+                .text(AdminArgument.ONLY_TO)
+                .map(name -> new DestinationName(DestinationName.Kind.QUEUE, name))
+                .filter(target -> !target.isOutbox() && call.link().isInternal())
+                .map(target -> outboxes.canForward() ? outboxes.localNameFor(from, target) : target)
+                .flatMap(local -> roomAt(call, AdminArgument.ONLY_TO, local));
+        OriginCounts counts = new OriginCounts();
+        MessageRemoval counting = purge(call, none -> {})
+                .onlyCount((ends, fitting) ->
+                        call.respond(counts.rows(room.map(MoveRoom::skipped).orElse(0L))))
+                .restrictTo(origin -> {
+                    boolean counted = wanted.test(origin);
+                    if (counted) {
+                        counts.add(origin);
+                    }
+                    return counted && room.isPresent(); // without a target, the limit must not end the count
+                });
+        return room.map(counting::within).orElse(counting);
     }
 
     MessageRemoval purge(AdminCall call, MessageRemoval.Outcome outcome) throws RequestRefused {

@@ -23,35 +23,43 @@ final class OriginCounts {
         }
     }
 
-    /** A row per origin, oldest first. Only a row without a detail names a queue or subscription that messages can return to. */
-    List<Map<String, String>> rows() {
+    /**
+     * A row per origin, oldest first. Only a row without a detail names a queue or subscription that messages can return to.
+     *
+     * @param withoutRoom how many messages do not fit, if all come from one queue
+     */
+    List<Map<String, String>> rows(long withoutRoom) {
         String queuePrefix = "queue://";
         List<Map<String, String>> rows = new ArrayList<>();
         counts.forEach((origin, count) -> {
             if (origin.startsWith(queuePrefix)) {
-                rows.add(row(origin.substring(queuePrefix.length()), count, ""));
+                rows.add(row(origin.substring(queuePrefix.length()), count, "", withoutRoom));
             } else if (origin.startsWith(SubscriptionAddress.PREFIX)) {
-                rows.add(row(origin, count, ""));
+                rows.add(row(origin, count, "", 0));
             } else if (origin.isEmpty()) {
-                rows.add(row("", count, "sent directly to this queue, or the original destination was deleted"));
+                rows.add(row("", count, "sent directly to this queue, or the original destination was deleted", 0));
             } else {
                 rows.add(row(
                         origin,
                         count,
-                        "they name no durable subscription; to choose one, use \"corduroy message move\""));
+                        "they name no durable subscription; to choose one, use \"corduroy message move\"",
+                        0));
             }
         });
         if (overflow > 0) {
             rows.add(row(
                     "",
                     overflow,
-                    "more than " + MAX_ORIGINS + " original destinations; repeat the command or use a selector"));
+                    "more than " + MAX_ORIGINS + " original destinations; repeat the command or use a selector",
+                    0));
         }
         return rows;
     }
 
-    private static Map<String, String> row(String target, long count, String detail) {
+    private static Map<String, String> row(String target, long count, String detail, long withoutRoom) {
         return Map.of(
+                AdminColumn.SKIPPED.key(),
+                String.valueOf(withoutRoom),
                 AdminColumn.TARGET.key(),
                 target,
                 AdminColumn.MESSAGES.key(),

@@ -20,7 +20,7 @@ public record Backlog(DestinationName name, DestinationSettings settings, Messag
             DestinationSetting.OVERFLOW.key(),
             DestinationSetting.DURABILITY.key());
 
-    static Backlog of(Destination destination) {
+    public static Backlog of(Destination destination) {
         return new Backlog(destination.name(), destination.settings(), destination.backlog());
     }
 
@@ -66,6 +66,11 @@ public record Backlog(DestinationName name, DestinationSettings settings, Messag
                             + ", its max-bytes is " + settings.maxBytes());
         }
         return null;
+    }
+
+    /** Whether a limit leaves no room for a message of average size, whatever the overflow policy is. */
+    public boolean isFull() {
+        return load.count() > 0 && overflow(ArrivalKind.MOVE, load.bytes() / load.count()) != null;
     }
 
     private ExceededLimit full(ArrivalKind arrival, String metrics) {

@@ -30,6 +30,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -92,14 +93,23 @@ public final class OutboxMover implements LeaderTask {
 
     /** The queue on this partition that takes messages for a target: the target itself if it can, else its outbox. */
     public DestinationName localQueueFor(Destination source, DestinationName target) {
+        return isDirect(source, target, deletions::admit) ? target : open(target);
+    }
+
+    /** The same name for a dry run, which creates no outbox and does not count as a use of the target. */
+    public DestinationName localNameFor(Destination source, DestinationName target) {
+        return isDirect(source, target, any -> true) ? target : outboxOf(target);
+    }
+
+    private boolean isDirect(Destination source, DestinationName target, Predicate<Destination> admits) {
         Destination here = state.destination(target);
         boolean direct = here == null
                 ? placement.isHere(target) && !journal.creator.mayGetLayout(target)
-                : deletions.admit(here)
+                : admits.test(here)
                         && !here.hasLayout()
                         && (here.settings().partitions() == 1 || !mayHaveGroups(source));
         // Groups have a fixed partition, and no message may overtake those in the outbox.
-        return direct && !isInUse(outboxOf(target)) ? target : open(target);
+        return direct && !isInUse(outboxOf(target));
     }
 
     /** The state records groups of persistent messages only. */

@@ -59,6 +59,11 @@ public enum AdminColumn {
             "Messages discarded by the overflow policy drop-oldest since the leader took over."),
     BLOCKED_PRODUCERS(
             "blocked-producers", NUMBER, SUM, "Sessions that wait for room because of the overflow policy block."),
+    FULL(
+            "full",
+            FLAG,
+            ANY_TRUE,
+            "Whether max-messages or max-bytes leaves a partition no room for a message of average size."),
     TOPIC("topic", TEXT, "Name of the topic."),
     SUBSCRIPTION("subscription", TEXT, "Name of the subscription; empty if it has none."),
     CLIENT_ID("client-id", TEXT, "Client ID; empty if there is none."),
@@ -369,6 +374,7 @@ public enum AdminColumn {
                         DEAD_LETTERED,
                         DROPPED,
                         BLOCKED_PRODUCERS,
+                        FULL,
                         IDLE_MS,
                         LAST_USED),
                 withSources());
@@ -390,6 +396,7 @@ public enum AdminColumn {
                         DELAYED,
                         DROPPED,
                         BLOCKED_PRODUCERS,
+                        FULL,
                         IDLE_MS,
                         LAST_USED),
                 withSources());

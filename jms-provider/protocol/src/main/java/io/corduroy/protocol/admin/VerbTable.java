@@ -227,7 +227,7 @@ final class VerbTable {
             case MESSAGE_PURGE ->
                 new VerbSpec(ONE_QUEUE, MANAGE, STEPS, CHARGED)
                         .requires(NAME)
-                        .accepts(SELECTOR, MESSAGES, LIMIT, DELAYED_ONLY, AVAILABLE_ONLY)
+                        .accepts(SELECTOR, MESSAGES, LIMIT, DELAYED_ONLY, AVAILABLE_ONLY, DRY_RUN)
                         .acceptsSubscription()
                         .returns(Columns.AFFECTED_COUNT);
             case MESSAGE_MOVE ->

@@ -387,6 +387,10 @@ public final class AdminOperation {
     }
 
     private void remove(AdminRequest request, DestinationName queue, List<Recipient> queuePartitions) {
+        if (request.flag(AdminArgument.DRY_RUN)) {
+            removeInTurn(steps, request, queuePartitions, List.of());
+            return;
+        }
         // Delayed messages have no sequences, so a prepared step could not record which of them it takes.
         // Messages that the request names need no prepared step, because repeating the request takes no others.
         // A prepared step cannot name a subscription either.

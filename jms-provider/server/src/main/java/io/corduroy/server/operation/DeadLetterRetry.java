@@ -22,6 +22,8 @@ import java.util.function.Function;
  * bounds the work even if the messages fail again and return meanwhile.
  */
 final class DeadLetterRetry {
+    private static final String NO_ROOM = "the queue's max-messages or max-bytes leaves no room for the rest";
+
     private final AdminRequest request;
     private final Function<Completion<List<Map<String, String>>>, AdminOperation> steps;
     private final Completion<List<Map<String, String>>> completion;
@@ -77,23 +79,16 @@ final class DeadLetterRetry {
     private void move(String queue, long count, Runnable then) {
         boolean dryRun = request.flag(AdminArgument.DRY_RUN);
         long wanted = Math.min(count, left);
-        AdminOperation step = steps.apply(Completion.of(
+        AdminRequest toQueue =
+                with(Map.of(AdminArgument.ONLY_TO.key(), queue, AdminArgument.LIMIT.key(), String.valueOf(wanted)));
+        Completion<List<Map<String, String>>> moved = Completion.of(
                 rows -> {
-                    if (dryRun) {
-                        String obstacle = AdminColumn.DETAIL.textIn(rows.get(0));
-                        if (obstacle.isEmpty()) {
-                            report(queue, wanted, 0, roomIn(rows.get(0), wanted));
-                        } else {
-                            report(queue, 0, count, obstacle);
-                        }
-                    } else {
-                        Map<String, String> moved = PartitionedRows.affected(request.verb(), rows);
-                        report(
-                                queue,
-                                AdminColumn.AFFECTED.numberIn(moved),
-                                AdminColumn.SKIPPED.numberIn(moved),
-                                AdminColumn.DETAIL.textIn(moved));
-                    }
+                    Map<String, String> total = PartitionedRows.affected(request.verb(), rows);
+                    report(
+                            queue,
+                            AdminColumn.AFFECTED.numberIn(total),
+                            AdminColumn.SKIPPED.numberIn(total),
+                            AdminColumn.DETAIL.textIn(total));
                     then.run();
                 },
                 failure -> {
@@ -101,27 +96,51 @@ final class DeadLetterRetry {
                         report(queue, 0, count, failure.text());
                         then.run();
                     } else {
-                        boolean moved = !dryRun && AdminColumn.AFFECTED.sumOf(result) > 0;
+                        boolean begun = !dryRun && AdminColumn.AFFECTED.sumOf(result) > 0;
                         completion.onFailed(
-                                AdminClient.interrupted(request, moved ? AdminSteps.partlyDone(failure) : failure));
+                                AdminClient.interrupted(request, begun ? AdminSteps.partlyDone(failure) : failure));
                     }
-                }));
+                });
         if (dryRun) {
-            step.execute(AdminRequest.statOf(queue));
+            steps.apply(moved.after(rows -> predict(toQueue, count, rows.get(0), moved)))
+                    .execute(AdminRequest.statOf(queue));
         } else {
-            AdminRequest toQueue =
-                    with(Map.of(AdminArgument.ONLY_TO.key(), queue, AdminArgument.LIMIT.key(), String.valueOf(wanted)));
-            step.moveTo(toQueue, queue);
+            steps.apply(moved).moveTo(toQueue, queue);
         }
     }
 
-    /** For a dry run, which reads no lengths and reserves no room. */
-    private static String roomIn(Map<String, String> target, long wanted) {
-        String most = target.getOrDefault(DestinationSetting.MAX_MESSAGES.key(), "unlimited");
-        boolean mayStop = !target.getOrDefault(DestinationSetting.MAX_BYTES.key(), "unlimited")
-                        .equals("unlimited")
-                || (!most.equals("unlimited") && AdminColumn.MESSAGES.numberIn(target) + wanted > Long.parseLong(most));
-        return mayStop ? "the retry stops when the queue reaches its max-messages or max-bytes" : "";
+    /** The result that a move would have. Only for a target with a limit are the messages looked at again. */
+    private void predict(
+            AdminRequest toQueue, long count, Map<String, String> target, Completion<List<Map<String, String>>> moved) {
+        long wanted = toQueue.limit();
+        String obstacle = AdminColumn.DETAIL.textIn(target);
+        if (!obstacle.isEmpty()) {
+            moved.onDone(List.of(outcome(0, count, obstacle)));
+        } else if (limitIn(target, DestinationSetting.MAX_MESSAGES).isEmpty()
+                && limitIn(target, DestinationSetting.MAX_BYTES).isEmpty()) {
+            moved.onDone(List.of(outcome(wanted, 0, "")));
+        } else {
+            steps.apply(moved.after(rows -> {
+                        long fitting = AdminColumn.MESSAGES.sumOf(rows) - AdminColumn.SKIPPED.sumOf(rows);
+                        // Each partition of the source has counted with all the room.
+                        long affected = Math.min(wanted, Math.min(fitting, roomIn(target)));
+                        moved.onDone(List.of(outcome(affected, wanted - affected, affected < wanted ? NO_ROOM : "")));
+                    }))
+                    .askQueuePartitions(toQueue);
+        }
+    }
+
+    private static Optional<String> limitIn(Map<String, String> target, DestinationSetting limit) {
+        return Optional.ofNullable(target.get(limit.key())).filter(text -> !text.equals("unlimited"));
+    }
+
+    /** How many more messages all partitions of a queue take together. */
+    private static long roomIn(Map<String, String> target) {
+        long partitions = Long.parseLong(target.getOrDefault(DestinationSetting.PARTITIONS.key(), "1"));
+        return limitIn(target, DestinationSetting.MAX_MESSAGES)
+                .map(most -> Math.min(Long.parseLong(most), Long.MAX_VALUE / partitions) * partitions)
+                .map(most -> Math.max(0, most - AdminColumn.MESSAGES.numberIn(target)))
+                .orElse(Long.MAX_VALUE);
     }
 
     private AdminRequest with(Map<String, String> changes) {
@@ -132,10 +151,13 @@ final class DeadLetterRetry {
 
     private void report(String target, long affected, long skipped, String detail) {
         left -= affected;
-        result.add(new Row(request.verb())
-                .set(AdminColumn.TARGET, target)
+        result.add(outcome(affected, skipped, detail).set(AdminColumn.TARGET, target));
+    }
+
+    private Row outcome(long affected, long skipped, String detail) {
+        return new Row(request.verb())
                 .set(AdminColumn.AFFECTED, affected)
                 .set(AdminColumn.SKIPPED, skipped)
-                .set(AdminColumn.DETAIL, detail));
+                .set(AdminColumn.DETAIL, detail);
     }
 }
