@@ -14,6 +14,7 @@ import io.corduroy.harness.StompClient;
 import io.corduroy.harness.TokenIssuer;
 import io.corduroy.harness.WebSocketClient;
 import io.corduroy.protocol.AdminVerb;
+import io.corduroy.protocol.admin.AdminArgument;
 import io.corduroy.protocol.admin.AdminColumn;
 import io.corduroy.protocol.admin.AdminRequest;
 import io.corduroy.protocol.admin.VerbSpec;
@@ -782,6 +783,43 @@ class AuthorizationMatrixTest {
         assertThat(wrongCells).isEmpty();
     }
 
+    /** The console disables what this route denies. It knows only the subject, so further rights do not count. */
+    @Test
+    void theCheckOfRightsDeniesNothingThatIsPermitted() throws Exception {
+        for (Row row : rows()) {
+            AdminRequest request = row.request();
+            String subject = request.text(AdminArgument.GROUP)
+                    .or(() -> request.spec().destinationArgument().map(request::required))
+                    .orElse("none");
+            boolean dependsOnMore = request.spec().access() == VerbSpec.Access.CREATE
+                    || request.spec().access() == VerbSpec.Access.MANAGE_AND_FILL
+                    || request.spec().isOfGroups()
+                    || !request.settings().isEmpty();
+            for (String user : users) {
+                boolean permitted = isPermitted(user, row.sufficient());
+                String denial = denialOf(user, request.verb().key(), subject);
+                if (permitted ? !denial.isEmpty() : denial.isEmpty() && !dependsOnMore) {
+                    wrongCells.add(request + " by " + user + ": " + denial);
+                }
+            }
+        }
+        check("send", "send", user -> denialOf(user, "message.send", "app.a"));
+        check("send elsewhere", "", user -> denialOf(user, "message.send", "secret"));
+        check("move", "manage", user -> denialOf(user, "message.move", "app.a"));
+        check("create", "create manage elsewhere", user -> denialOf(user, "queue.create", "any"));
+
+        assertThat(wrongCells).isEmpty();
+    }
+
+    private String denialOf(String user, String verb, String subject) throws Exception {
+        HttpResponse<String> response = postJson(
+                user,
+                "session.check",
+                "{\"checks\":[{\"operation\":\"%s\",\"name\":\"%s\"}]}".formatted(verb.replace('.', '/'), subject));
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+        return response.body().strip().equals("{\"denials\":[\"\"]}") ? "" : response.body();
+    }
+
     @Test
     void listsShowOnlyWhatTheUserHasARightOn() throws Exception {
         for (String name : List.of("a1", "a2", "a3", "a4", "a5", "a6", "other.z")) {
@@ -804,14 +842,18 @@ class AuthorizationMatrixTest {
 
     private void check(String operation, String sufficient, Attempt attempt) throws Exception {
         for (String user : users) {
-            List<String> rights = List.of((user + "+everyone").split("\\+", -1));
-            boolean permitted = Arrays.stream((sufficient + " admin").split(" ", -1))
-                    .anyMatch(needed -> rights.containsAll(List.of(needed.split("\\+", -1))));
+            boolean permitted = isPermitted(user, sufficient);
             String error = attempt.by(user);
             if (permitted ? !error.isEmpty() : !error.contains(DENIED)) {
                 wrongCells.add(operation + " by " + user + ": " + (error.isEmpty() ? "permitted" : error));
             }
         }
+    }
+
+    private static boolean isPermitted(String user, String sufficient) {
+        List<String> rights = List.of((user + "+everyone").split("\\+", -1));
+        return Arrays.stream((sufficient + " admin").split(" ", -1))
+                .anyMatch(needed -> rights.containsAll(List.of(needed.split("\\+", -1))));
     }
 
     private void jms(String name, String sufficient, JmsOperation operation) throws Exception {
@@ -843,6 +885,14 @@ class AuthorizationMatrixTest {
         String body = arguments.entrySet().stream()
                 .map(each -> "\"%s\":\"%s\"".formatted(each.getKey(), each.getValue()))
                 .collect(Collectors.joining(",", "{", "}"));
+        HttpResponse<String> response = postJson(user, verb, body);
+        assertThat(response.statusCode() == 403)
+                .as(response.body())
+                .isEqualTo(response.body().contains(DENIED));
+        return response.statusCode() == 200 ? "" : response.body();
+    }
+
+    private HttpResponse<String> postJson(String user, String verb, String body) throws Exception {
         byte[] credentials = (user + ":" + SecuredNode.PASSWORD).getBytes(StandardCharsets.UTF_8);
         HttpRequest request = HttpRequest.newBuilder(
                         URI.create(server.node.httpUrl().orElseThrow()).resolve("/api/v1/" + verb.replace('.', '/')))
@@ -854,11 +904,7 @@ class AuthorizationMatrixTest {
                                 : "Basic " + Base64.getEncoder().encodeToString(credentials))
                 .POST(HttpRequest.BodyPublishers.ofString(body))
                 .build();
-        HttpResponse<String> response = http.send(request, HttpResponse.BodyHandlers.ofString());
-        assertThat(response.statusCode() == 403)
-                .as(response.body())
-                .isEqualTo(response.body().contains(DENIED));
-        return response.statusCode() == 200 ? "" : response.body();
+        return http.send(request, HttpResponse.BodyHandlers.ofString());
     }
 
     private Connection connection(String user) {

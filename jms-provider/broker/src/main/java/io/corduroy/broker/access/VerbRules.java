@@ -6,6 +6,7 @@ import io.corduroy.protocol.DestinationName.Kind;
 import io.corduroy.protocol.admin.AdminArgument;
 import io.corduroy.protocol.admin.AdminColumn;
 import io.corduroy.protocol.admin.AdminRequest;
+import io.corduroy.protocol.admin.VerbSpec;
 import io.corduroy.protocol.destination.SubscriptionAddress;
 import io.corduroy.protocol.group.GroupView;
 import io.corduroy.protocol.routing.Binding;
@@ -44,6 +45,22 @@ public final class VerbRules {
                         .or(() -> GroupRules.denialToUse(user, group(request), GroupRules.Owner.SELF, ""));
         };
         return denial.or(() -> user.denialOfTargets(request.settings()));
+    }
+
+    /**
+     * Why a verb is denied whatever its other arguments are; empty if some may be permitted.
+     *
+     * @param subject the destination, subscription or group that it acts on, if it acts on an existing one
+     */
+    public static Optional<String> denialOfAny(Permissions user, AdminVerb verb, String subject) {
+        Map<String, String> arguments = new LinkedHashMap<>();
+        VerbSpec.of(verb).required().forEach(argument -> arguments.put(argument.key(), subject));
+        AdminRequest request = new AdminRequest(verb, arguments);
+        return switch (request.spec().access()) {
+            case CREATE -> user.denial(Right.CREATE);
+            case MANAGE_AND_FILL -> user.denial(Right.MANAGE, request.destination());
+            default -> denial(user, request);
+        };
     }
 
     private static Optional<String> denialToFill(Permissions user, AdminRequest request) {

@@ -79,6 +79,13 @@ final class OpenApi {
                         Map.of("type", "boolean"),
                         "clustered",
                         Map.of("type", "boolean")));
+        add(
+                paths,
+                "session.check",
+                "For each of up to 100 operations, tell why the caller may not run it. The reason is empty if some arguments may be permitted.",
+                objectOf(RightsCheck.CHECKS, arrayOf(schema(RightsCheck.FIELDS, List.of("operation")))),
+                List.of(),
+                objectOf(RightsCheck.DENIALS, arrayOf(STRING)));
         add(paths, "session.close", "Invalidate the bearer token.", objectOf(), List.of(), objectOf());
         Map<String, Object> count = Map.of("type", "integer");
         paths.put(

@@ -8,16 +8,16 @@ import java.util.Optional;
 
 /** The arguments of a request, checked against the fields that the OpenAPI description lists. */
 final class RequestFields {
-    private final Map<String, ?> values;
+    private final Map<?, ?> values;
 
     /** An argument and its JSON Schema type. */
     record Field(String name, String type, String description) {}
 
-    RequestFields(Map<String, ?> values, List<Field> known) {
+    RequestFields(Map<?, ?> values, List<Field> known) {
         this.values = values;
         List<String> names = known.stream().map(Field::name).toList();
-        for (String name : values.keySet()) {
-            if (!names.contains(name)) {
+        for (Object name : values.keySet()) {
+            if (!names.contains(name.toString())) {
                 throw ApiException.invalid("unknown parameter \"" + name + "\"; allowed here: " + names);
             }
         }

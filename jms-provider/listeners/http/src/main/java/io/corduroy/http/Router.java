@@ -102,6 +102,8 @@ final class Router implements AutoCloseable {
                 API + "message/download", (caller, body, query) -> downloads.start(caller, withoutQuery(body, query)));
         history = new TrafficHistory(commands, () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
         operations.put(API + "node/history", (caller, body, query) -> history.read(caller, withoutQuery(body, query)));
+        RightsCheck rights = new RightsCheck(commands);
+        operations.put(API + "session/check", (caller, body, query) -> rights.run(caller, withoutQuery(body, query)));
         assert HttpRouter.all().containsAll(operations.keySet())
                 : "an operation is missing from the OpenAPI description";
     }

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Searches, sorts and pages the rows of a command. */
 record RowPager(NamePattern search, String sort, long offset, long count) {
@@ -15,11 +14,15 @@ record RowPager(NamePattern search, String sort, long offset, long count) {
             new Field(
                     "search",
                     "string",
-                    "Only rows whose name, or without a name column any cell, contains this text, ignoring case."),
+                    "Only rows that contain this text, ignoring case. In a list with a name column, counts and states are not searched."),
             new Field("sort", "string", "Column to sort by; with a leading minus, descending."),
             new Field("offset", "integer", "Rows to skip."),
             new Field("count", "integer", "Rows to return, up to 10000. Default: 1000."));
     private static final Pattern NUMBER = Pattern.compile("\\d{1,18}(\\.\\d)?");
+
+    /** What is searched in a list with a name column, where a digit must not match every count. */
+    private static final List<String> NAMING =
+            List.of("name", "subscription", "client-id", "connection", "user", "peer", "selector");
 
     private record Keyed(double number, String text, String name, Map<String, String> row) {}
 
@@ -40,8 +43,7 @@ record RowPager(NamePattern search, String sort, long offset, long count) {
     }
 
     boolean matches(Map<String, String> row) {
-        String name = row.get("name");
-        return (name == null ? row.values().stream() : Stream.of(name))
+        return (row.containsKey("name") ? NAMING.stream().map(key -> row.getOrDefault(key, "")) : row.values().stream())
                 .anyMatch(cell -> search.matches(cell.toLowerCase(Locale.ROOT)));
     }
 

@@ -50,10 +50,10 @@ record VerbExecutor(AdminService service) {
     }
 
     /** The same for a read that needs no quorum. */
-    void authorizeLocalRead(Caller caller, String operation, Function<Permissions, Optional<String>> rule) {
+    Permissions authorizeLocalRead(Caller caller, String operation, Function<Permissions, Optional<String>> rule) {
         PendingResult<Permissions> result = new PendingResult<>();
         service.authorizeLocalRead(caller, operation, rule, result);
-        result.await(TIMEOUT);
+        return result.await(TIMEOUT);
     }
 
     Map<String, Object> run(Caller caller, AdminVerb verb, Map<String, ?> body, Map<String, String> parameters) {

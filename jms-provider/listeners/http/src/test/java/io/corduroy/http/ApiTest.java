@@ -52,7 +52,7 @@ class ApiTest {
     void everyVerbIsDescribedAndRouted() {
         Map<?, ?> paths = (Map<?, ?>) node.get("/api/v1/openapi.json").field("paths");
 
-        assertThat(paths).hasSize(AdminVerb.values().length + 8);
+        assertThat(paths).hasSize(AdminVerb.values().length + 9);
         for (AdminVerb verb : AdminVerb.values()) {
             assertThat(String.valueOf(paths.get(Router.path(verb)))).contains(verb.description());
             assertThat(node.post(verb.key().replace('.', '/'), "unknown", 1).text())
@@ -74,6 +74,10 @@ class ApiTest {
             queue/nothing         | {}                                           | 404
             message/purge         | {"name":"q","selector":null}                 | 400
             message/purge?count=1 | {"name":"q"}                                 | 400
+            session/check         | {}                                           | 400
+            session/check         | {"checks":[1]}                               | 400
+            session/check         | {"checks":[{"operation":"queue/nothing"}]}   | 400
+            session/check         | {"checks":[{"operation":"message/send"}]}    | 400
             message/browse        | {"name":"missing"}                           | 404
             message/browse        | {"name":"q","selector":"a ="}                | 400
             message/browse        | {"name":"q","cursor":"x"}                    | 410

@@ -32,6 +32,7 @@ final class HttpInputs implements Catalogue {
     private static final String SEND = AdminCalls.API + "message/send";
     private static final String BROWSE = AdminCalls.API + "message/browse";
     private static final String DOWNLOAD = AdminCalls.API + "message/download";
+    private static final String CHECK = AdminCalls.API + "session/check";
     private static final List<String> READS = List.of(
             "/", "/health/live", "/health/ready", "/health/traffic", "/metrics", AdminCalls.API + "openapi.json");
     private static final List<String> WITHOUT_ARGUMENTS = Stream.of(
@@ -68,6 +69,7 @@ final class HttpInputs implements Catalogue {
                                 HttpInputs::depths)
                         .withSettings("http.jolokia=true")
                         .spoilingServer(),
+                VerbInputs.input("http: most checks of rights", Set.of(CHECK), HttpInputs::mostChecks),
                 VerbInputs.input("http: largest sends", Set.of(SEND), HttpInputs::largestSends),
                 VerbInputs.input("http: cursors on large messages", Set.of(BROWSE), HttpInputs::cursors),
                 VerbInputs.input(
@@ -85,6 +87,16 @@ final class HttpInputs implements Catalogue {
             AdminCalls.inParallel(CALLERS, Target.size(8, 1_200), i -> calls.post(path, bodies.get(i % bodies.size())));
             assertThat(calls.post(path, "{}").statusCode()).isEqualTo(200);
         }
+    }
+
+    private static void mostChecks(Target target, AdminCalls calls) throws Exception {
+        String check = "{\"operation\":\"topic/delete\",\"name\":\"corduroy.wildcard:" + "*.".repeat(500) + ">\"}";
+        String most = "{\"checks\":[" + String.join(",", Collections.nCopies(100, check)) + "]}";
+        AdminCalls.inParallel(CALLERS, Target.size(8, 1_200), i -> calls.post(CHECK, most));
+
+        assertThat(calls.post(CHECK, most).statusCode()).isEqualTo(200);
+        assertThat(calls.post(CHECK, most.replace("[", "[" + check + ",")).statusCode())
+                .isEqualTo(400);
     }
 
     private static void depths(Target target, AdminCalls calls) throws Exception {
