@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.OutputType;
@@ -73,6 +74,15 @@ final class Browser implements AutoCloseable {
                 .orElseThrow(() -> new IllegalStateException("the browser tests need " + names[0] + " on the PATH"));
     }
 
+    /** Makes live updates four times as frequent. A notice still stays for its ten seconds. */
+    Browser withQuickUpdates() {
+        driver.executeCdpCommand("Page.addScriptToEvaluateOnNewDocument", Map.of("source", """
+                const realTimeout = setTimeout;
+                window.setTimeout = (task, ms) => realTimeout(task, ms >= 2000 && ms !== 10000 ? ms / 4 : ms);
+                """));
+        return this;
+    }
+
     Browser open(TestNode node, String page) {
         driver.get(node.url + "/#" + page);
         return this;
@@ -123,6 +133,12 @@ final class Browser implements AutoCloseable {
         TestNode.await(
                 () -> List.of(texts) + " in:\n" + text(), () -> Stream.of(texts).allMatch(text()::contains));
         assertThat(script(UNLABELLED)).isEmpty();
+        return this;
+    }
+
+    /** Waits until the page no longer shows a text. */
+    Browser misses(String gone) {
+        TestNode.await(() -> "the end of " + gone + " in:\n" + text(), () -> !text().contains(gone));
         return this;
     }
 

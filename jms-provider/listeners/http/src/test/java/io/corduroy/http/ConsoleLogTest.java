@@ -266,9 +266,7 @@ class ConsoleLogTest {
             browser.press("Set replication factor")
                     .type("factor", "2")
                     .press("Set replication factor")
-                    .sees(first.post("cluster/replication-factor", "factor", 2)
-                            .field("message")
-                            .toString())
+                    .sees("use “Force” to proceed")
                     .press("force", "Set replication factor")
                     .sees("Replication factor\n2")
                     .screenshot("growth");

@@ -219,10 +219,9 @@ class ConsoleTest {
             assertThat(jms.createConsumer(jms.createQueue("jobs")).receive(30_000))
                     .isNotNull();
             node.ok("message/send", "name", "jobs", "delay-ms", 600_000);
-            String holder = node.ok("connection/list").column("connection").get(0);
             browser.sees("Held by consumer", "Delayed 1 message")
-                    .press(holder)
-                    .sees("Consumers of connection " + holder)
+                    .press("<i>worker</i>")
+                    .sees("Consumers of connection <i>worker</i>")
                     .press("jobs");
             browser.press("Browse")
                     .sees("No messages to show.")
@@ -282,14 +281,14 @@ class ConsoleTest {
             browser.type("password", TestNode.PASSWORD).press("Sign in").sees("ann on node");
             browser.driver.navigate().refresh();
             secured.user = "ann";
-            browser.press("orders")
-                    .sees("No messages to show.")
-                    .screenshot("denied")
-                    .press("Send", "Send")
+            browser.press("orders").sees("No messages to show.").screenshot("denied");
+            TestNode.await(
+                    () -> "a disabled Send", () -> browser.find("Send").getDomAttribute("aria-disabled") != null);
+            browser.press("Send")
                     .sees(secured.post("message/send", "name", "orders")
                             .field("message")
                             .toString());
-            browser.press("Close", "Sign out").sees("Password");
+            browser.press("Sign out").sees("Password");
             assertThat(browser.script("return sessionStorage.length")).isEqualTo("0");
         }
     }

@@ -10,17 +10,17 @@ const LIMITS = ['connections', 'rate'];
 
 function enforcement() {
   const line = h('div', {class: 'bar'});
-  const enable = action('Enforce rules', 'acl/enable',
+  const enable = () => action('Enforce rules', 'acl/enable',
     {confirm: 'I understand that whatever is not granted will be denied.', done: () => 'The rules are enforced.'});
-  const disable = action('Stop enforcing', 'acl/disable',
+  const disable = () => action('Stop enforcing', 'acl/disable',
     {style: 'danger', confirm: 'I understand that every client may then do everything.', done: () => 'The rules are off.'});
   let shown;
   return panel(h('div', {class: 'stack'}, line), () => rowsOf('acl/status'), ([{enforcement: state}]) => {
     if (state === shown) return;
     shown = state;
     fill(line, state === 'on'
-      ? [h('p', {}, badge('Enforced', 'good'), ' Whatever is not granted is denied.'), disable]
-      : [h('p', {}, badge('Not enforced', 'warn'), ' Every client that can connect may do everything.'), enable]);
+      ? [h('p', {}, badge('Enforced', 'good'), ' Whatever is not granted is denied.'), disable()]
+      : [h('p', {}, badge('Not enforced', 'warn'), ' Every client that can connect may do everything.'), enable()]);
   });
 }
 

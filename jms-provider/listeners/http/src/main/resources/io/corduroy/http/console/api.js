@@ -44,17 +44,30 @@ async function read(response, path, options, asBlob) {
   if (response.ok && options) dispatchEvent(new CustomEvent('staleness', {detail: result.stale}));
   if (response.ok) return result;
   if (response.status === 401 && !path.startsWith('session/')) dispatchEvent(new Event('session-ended'));
-  throw Object.assign(new Error(result.message), {status: response.status});
+  throw Object.assign(new Error(result.message), {status: response.status, code: result.code});
 }
+
+/** JSON that is sent as it was typed. Parsing and printing would turn 10.0 into 10, and round large numbers. */
+export class JsonText {
+  constructor(text) {
+    JSON.parse(text); // so that it is exactly one value
+    this.text = text;
+  }
+}
+
+const member = ([name, value]) => `${JSON.stringify(name)}:${value instanceof JsonText ? value.text : JSON.stringify(value)}`;
 
 function post(body, authorization = sessionStorage.getItem(TOKEN)) {
   const headers = {'Content-Type': 'application/json', 'X-Requested-With': 'console'};
   if (authorization) headers.Authorization = authorization;
-  return {method: 'POST', headers, body: JSON.stringify(body)};
+  return {method: 'POST', headers, body: `{${Object.entries(body).filter(([, value]) => value !== undefined).map(member).join()}}`};
 }
 
 export const call = (operation, body = {}, query = {}, authorization = undefined) =>
   request(`${operation}?${new URLSearchParams(query)}`, post(body, authorization));
+
+/** Whether the same request may succeed later: the server was unreachable or unavailable. */
+export const isOutage = failure => Boolean(failure) && !(failure.status < 500);
 
 /** The whole body of a message, as a Blob. */
 export const download = message => request('message/download', post(message), true);

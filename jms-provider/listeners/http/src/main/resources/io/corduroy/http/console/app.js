@@ -1,15 +1,17 @@
 // Signs in, shows the page that the URL fragment names, and keeps it up to date.
 
 import {access} from './access.js';
-import {call, forgetSession, session, signIn} from './api.js';
+import {call, forgetSession, isOutage, session, signIn} from './api.js';
 import {connections, consumers, producers, transactions} from './clients.js';
 import {queue, queues, subscription, topic, topics} from './destinations.js';
-import {closeDialogs, field, form} from './dialogs.js';
+import {closeDialogs} from './dialogs.js';
 import {fill, h, visible} from './dom.js';
+import {field, form} from './forms.js';
 import {group, groups} from './groups.js';
 import {forgetSamples} from './history.js';
 import {nodes} from './nodes.js';
 import {overview} from './overview.js';
+import {forgetRights, rightsWatch} from './rights.js';
 import {watchSilence} from './silence.js';
 import {trace} from './trace.js';
 
@@ -26,9 +28,10 @@ const staleNotice = h('p', {class: 'error'});
 async function poll(part, first) {
   if (!parts.includes(part)) return;
   const start = performance.now();
-  if (first || (find('#live').checked && !document.hidden && !part.loading && !part.denied)) await part.refresh?.();
+  if (first) await part.refresh?.();
+  else if (find('#live').checked && !document.hidden && !part.loading) await part.poll?.();
   const pause = Math.min(MAX_POLL_MS, Math.max(MIN_POLL_MS, 10 * (performance.now() - start)));
-  if (part.live) setTimeout(() => poll(part, false), pause);
+  if (part.poll) setTimeout(() => poll(part, false), pause);
 }
 
 function show(title, ...content) {
@@ -46,12 +49,12 @@ async function showPage() {
   find('main').replaceChildren(heading('Loading…'));
   const page = await PAGES.get(name)?.(Object.fromEntries(new URLSearchParams(query))) ?? {title: 'Page not found', parts: []};
   if (parts !== pending) return; // the user has moved on
-  parts = page.parts.filter(Boolean);
+  parts = [...page.parts.filter(Boolean), rightsWatch()];
   document.querySelectorAll('nav a').forEach(item => {
     item.ariaCurrent = item.hash === `#${page.section ?? name}` ? 'page' : null;
   });
   const buttons = h('div', {class: 'bar'}, page.buttons);
-  show(page.title, h('div', {class: 'bar'}, heading(page.title), buttons), staleNotice, ...parts.map(part => part.element));
+  show(page.title, h('div', {class: 'bar'}, heading(page.title), buttons), staleNotice, ...parts.flatMap(part => part.element ?? []));
   parts.forEach(part => poll(part, true));
 }
 
@@ -67,6 +70,7 @@ async function enter(credentials) {
 function showSignIn(reason) {
   forgetSession();
   forgetSamples(); // the next user may have other rights
+  forgetRights();
   signedIn = false;
   parts = [];
   const fields = [
@@ -91,6 +95,7 @@ async function signOut() {
 }
 
 addEventListener('hashchange', showPage);
+addEventListener('page-outdated', showPage);
 addEventListener('staleness', ({detail}) => {
   staleNotice.textContent = detail ? `${detail.message.replace(/^./, first => first.toUpperCase())}.` : '';
 });
@@ -101,8 +106,13 @@ addEventListener('session-ended', () => signedIn && showSignIn('Your session has
 find('#skip').addEventListener('click', () => find('h1').focus());
 find('#sign-out').addEventListener('click', signOut);
 
+function start() {
+  enter().catch(failure => {
+    if (failure.status === 401) return showSignIn();
+    show('Unavailable', heading('The console is unavailable'), h('p', {class: 'error'}, failure.message));
+    if (isOutage(failure)) setTimeout(start, MIN_POLL_MS);
+  });
+}
+
 watchSilence();
-enter().catch(failure => {
-  if (failure.status === 401) showSignIn();
-  else show('Unavailable', heading('The console is unavailable'), h('p', {class: 'error'}, failure.message));
-});
+start();

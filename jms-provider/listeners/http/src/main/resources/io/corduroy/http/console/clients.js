@@ -1,5 +1,6 @@
 // Connections, producers, consumers and transactions.
 
+import {rowsOf} from './api.js';
 import {action} from './dialogs.js';
 import {badge, link} from './dom.js';
 import {duration, label} from './format.js';
@@ -27,6 +28,12 @@ const ACK_RATE = amount('ack-rate', 'Acked/s');
 const DESTINATION = {
   ...text('name', 'Destination'), cell: row => destinationLink(row.kind.endsWith('queue') ? 'queue' : 'topic', row.name),
 };
+
+/** The client ID of a connection. Its own ID stands in if it has none, or if the user may not list connections. */
+export async function nameOfConnection(connection) {
+  const rows = await rowsOf('connection/list', {client: connection}).catch(failure => failure.status === 403 ? [] : Promise.reject(failure));
+  return rows.find(row => row.connection === connection)?.['client-id'] || connection;
+}
 
 const disconnect = (connection, subject) => action('Disconnect', 'connection/close', {
   subject, fixed: {connection},
@@ -70,11 +77,14 @@ export const consumerTable = options => table({
   ...options,
 });
 
-export const consumers = ({connection}) => ({
-  title: 'Consumers',
-  buttons: connection && disconnect(connection, connection),
-  parts: [consumerTable({title: connection ? `Consumers of connection ${connection}` : 'All consumers', body: {connection}})],
-});
+export async function consumers({connection}) {
+  const name = connection && await nameOfConnection(connection).catch(() => connection); // the table reports failures
+  return {
+    title: 'Consumers',
+    buttons: connection && disconnect(connection, name),
+    parts: [consumerTable({title: connection ? `Consumers of connection ${name}` : 'All consumers', body: {connection}})],
+  };
+}
 
 function decisions({branch, state}) {
   const decide = (verb, operation, confirm) => action(verb, `transaction/${operation}`, {

@@ -4,15 +4,19 @@ import {rowsOf} from './api.js';
 import {trafficCharts} from './charts.js';
 import {consumerTable, producerTable} from './clients.js';
 import {diagnosis} from './diagnosis.js';
-import {action, ask, field} from './dialogs.js';
+import {action, ask} from './dialogs.js';
 import {badge, button, fill, h, link, panel, tiles} from './dom.js';
 import {bytes, counted, duration, number, rateMeter} from './format.js';
+import {field} from './forms.js';
 import {groupsOfStream} from './groups.js';
+import {fullNote, limitTiles} from './limits.js';
 import {messageBrowser, sendButton} from './messages.js';
 import {forkButton, rewindButton} from './replay.js';
+import {guarded} from './rights.js';
 import {SUBSCRIBER_COLUMNS, bindingNote, bindingTable, destinationLink, isBinding, patternOf, wildcardNote} from './routing.js';
 import {addPartitionsButton, lagTable, offsetTable, trimButton} from './streams.js';
 import {actions, amount, table, text, unsorted} from './table.js';
+import {worded} from './wording.js';
 
 const STREAM_SETTINGS = ['compact', 'compaction-lag', 'tombstone-retention', 'discard-when-full'];
 const NOT_OF_QUEUES = ['stream', 'bound', 'subscription-idle-time', ...STREAM_SETTINGS];
@@ -94,19 +98,21 @@ function destinationPage(kind, name, {title = name, buttons, parts, onStat}) {
   const figures = h('dl', {class: 'tiles'});
   const withRates = rateMeter();
   let current;
-  const notes = h('p', {class: 'muted', hidden: true});
+  const notes = h('div', {class: 'stack', hidden: true});
   const stat = panel(h('div', {class: 'stack'}, figures, notes), () => rowsOf(`${kind}/stat`, {name}), rows => {
     [current] = withRates(rows);
     fill(figures, tiles({
       ...onStat(current), Consumers: number(current.consumers), Oldest: duration(current['oldest-ms']),
       ...current.bytes > 0 && {Size: bytes(current.bytes)},
+      ...limitTiles(current),
       ...current.dropped > 0 && {Dropped: number(current.dropped)},
       ...current['blocked-producers'] > 0 && {'Blocked producers': number(current['blocked-producers'])},
     }));
-    notes.hidden = !current.warnings;
-    fill(notes, current.warnings ? [badge('Settings', 'warn'), ' ', current.warnings] : []);
+    fill(notes, fullNote(kind, current), current.warnings ? h('p', {class: 'muted'}, badge('Settings', 'warn'), ' ', worded(current.warnings)) : []);
+    notes.hidden = !notes.hasChildNodes();
   });
   const omit = kind === 'topic' ? ['stream', 'bound', 'partitions'] : NOT_OF_QUEUES; // adding partitions needs a confirmation
+  // Without the right to save them, the settings can still be read.
   const settings = button('Settings', () => ask(`${kind}/alter`,
     {title: `Settings of ${name}`, verb: 'Save', fixed: {name}, omit, current, done: () => 'Saved the settings.'}));
   const remove = action('Delete', `${kind}/delete`, {
@@ -131,10 +137,10 @@ function destinationPage(kind, name, {title = name, buttons, parts, onStat}) {
 /** `show` takes a row of the queue's or subscription's counts. */
 function pauseButton(name) {
   let verb = 'Pause';
-  const element = button(verb, () => {
+  const element = guarded(button(verb, () => {
     const notice = `${verb}d ${name}.`;
     ask(`queue/${verb.toLowerCase()}`, {title: `${verb} ${name}`, verb, fixed: {name}, done: () => notice});
-  });
+  }), 'queue/pause', {name});
   return {element, show: row => fill(element, verb = row.paused === 'true' ? 'Resume' : 'Pause')};
 }
 
@@ -143,11 +149,12 @@ const escaped = part => part.replaceAll('%', '%25').replaceAll('/', '%2F');
 /** A durable subscription has the message panels of a queue. */
 export function subscription({topic = '', 'client-id': clientId = '', subscription = ''}) {
   const name = `subscription:${topic}/${escaped(clientId)}/${escaped(subscription)}`;
-  const browser = messageBrowser('queue', name, false, true);
+  const loadStat = () => rowsOf('subscription/stat', {topic, 'client-id': clientId, subscription});
+  const browser = messageBrowser('queue', name, {loadStat, isSubscription: true});
   const pause = pauseButton(name);
   const figures = h('dl', {class: 'tiles'});
   const stat = panel(h('div', {class: 'stack'}, figures, h('p', {}, 'Topic: ', destinationLink('topic', topic))),
-    () => rowsOf('subscription/stat', {topic, 'client-id': clientId, subscription}), ([row]) => {
+    loadStat, ([row]) => {
       pause.show(row);
       fill(figures, tiles({
         'Messages': number(row.messages), 'In flight': number(row['in-flight']), 'Delayed': number(row.delayed),
@@ -196,10 +203,12 @@ function subscriptionTable(name, isStream) {
   });
 }
 
+/** What decides which buttons and panels the page of a topic has. */
+const shapeOf = stat => stat?.stream === 'true' ? `stream ${stat.compact}` : 'topic';
+
 export async function topic({name = ''}) {
-  const [layout] = await rowsOf('topic/layout', {name}).catch(() => []); // the panels report failures
-  const isStream = layout?.stream === 'true';
-  const [stat] = isStream ? await rowsOf('topic/stat', {name}).catch(() => []) : [];
+  const [stat] = await rowsOf('topic/stat', {name}).catch(() => []); // the panels report failures
+  const isStream = stat?.stream === 'true';
   const pattern = patternOf(name);
   return destinationPage('topic', name, {
     title: pattern && `Wildcard ${pattern}`,
@@ -212,12 +221,15 @@ export async function topic({name = ''}) {
     ],
     parts: [
       pattern && wildcardNote(pattern), isStream && offsetTable(name, stat?.compact), isStream && groupsOfStream(name),
-      subscriptionTable(name, isStream), bindingTable({topic: name}), isStream && lagTable(name), !pattern && messageBrowser('topic', name, isStream),
+      subscriptionTable(name, isStream), bindingTable({topic: name}), isStream && lagTable(name), !pattern && messageBrowser('topic', name, {isStream}),
     ],
-    onStat: row => ({
-      ...isStream && {Partitions: row.partitions},
-      Subscriptions: number(row.subscriptions),
-      ...!pattern && {'In per second': number(row.in), 'Retained': number(row.retained)},
-    }),
+    onStat(row) {
+      if (shapeOf(row) !== shapeOf(stat)) dispatchEvent(new Event('page-outdated'));
+      return {
+        ...isStream && {Partitions: row.partitions},
+        Subscriptions: number(row.subscriptions),
+        ...!pattern && {'In per second': number(row.in), 'Retained': number(row.retained)},
+      };
+    },
   });
 }

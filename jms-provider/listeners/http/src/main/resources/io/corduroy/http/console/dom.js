@@ -1,5 +1,7 @@
 // Builds elements. Strings always become text nodes; the content security policy forbids parsing them as HTML.
 
+import {worded} from './wording.js';
+
 const SVG_TAGS = new Set(['svg', 'g', 'line', 'text', 'polyline', 'polygon']);
 const INVISIBLE = /[\0-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f\u200b\u202a-\u202e\u2066-\u2069]/g;
 
@@ -45,21 +47,21 @@ export const tiles = values => Object.entries(values)
 
 /**
  * A part of a page that loads its own data and shows its own errors, so that a denied or slow request
- * leaves the others working. Only the latest response is shown.
+ * leaves the others working. Only the latest response is shown. Live updates call `poll`.
  */
 export function panel(element, load, show) {
   const error = errorBox();
   element.insertBefore(error, element.children[element.matches('.card') ? 1 : 0]); // below a card's heading
   let latest = 0;
-  const part = {element, live: true, loading: false, refresh};
+  const part = {element, loading: false, refresh, poll: () => part.failure?.status !== 403 && refresh()}; // denials fill the audit log
   async function refresh() {
     const request = ++latest;
     part.loading = true;
     const {data, failure} = await load().then(data => ({data}), failure => ({failure}));
     if (request !== latest) return;
     part.loading = false;
-    part.denied = failure?.status === 403; // polling would fill the audit log
-    fill(error, failure?.message);
+    part.failure = failure;
+    fill(error, worded(failure?.message));
     element.classList.toggle('stale', Boolean(failure));
     if (!failure) show(data);
   }

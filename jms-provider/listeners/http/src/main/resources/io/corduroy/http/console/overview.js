@@ -5,6 +5,7 @@ import {trafficCharts} from './charts.js';
 import {queueTable} from './destinations.js';
 import {badge, fill, h, link, panel, tiles} from './dom.js';
 import {bytes, counted, number, rateMeter, sum} from './format.js';
+import {worded} from './wording.js';
 
 function totals() {
   const charts = trafficCharts();
@@ -37,8 +38,8 @@ function replicationBadges(partitions, nodes) {
 }
 
 const problem = row => h('div', {},
-  h('p', {}, badge(`Node ${row.node}: ${row.problem}`, row.severity === 'critical' ? 'bad' : 'warn'), ' ', row.detail),
-  h('p', {}, h('small', {}, row.remedy)));
+  h('p', {}, badge(`Node ${row.node}: ${row.problem}`, row.severity === 'critical' ? 'bad' : 'warn'), ' ', worded(row.detail)),
+  h('p', {}, h('small', {}, worded(row.remedy))));
 
 function health() {
   const content = h('div', {class: 'stack'});

@@ -3,12 +3,13 @@
 import {action} from './dialogs.js';
 import {h} from './dom.js';
 import {counted, number} from './format.js';
+import {worded} from './wording.js';
 
 const outcome = (verb, {affected, skipped}) =>
   `${verb} ${counted(affected, 'message')}${skipped > 0 ? ` (${number(skipped)} skipped)` : ''}`;
 
 const report = verb => ({rows: [row]}) =>
-  h('div', {}, h('h3', {}, `${outcome(verb, row)}.`), row.detail && h('p', {class: 'warn'}, row.detail));
+  h('div', {}, h('h3', {}, `${outcome(verb, row)}.`), row.detail && h('p', {class: 'warn'}, worded(row.detail)));
 
 export const rewindButton = (kind, subject, fixed, isStream) => action('Rewind', `${kind}/rewind`, {
   subject, fixed, required: ['to'], omit: isStream ? [] : ['stream-partition'], preview: report('Would rewind'),

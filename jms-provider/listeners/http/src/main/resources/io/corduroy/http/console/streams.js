@@ -2,7 +2,7 @@
 
 import {action} from './dialogs.js';
 import {h} from './dom.js';
-import {bytes, localTime} from './format.js';
+import {bytes, time} from './format.js';
 import {amount, offset, table, text} from './table.js';
 
 const PARTITION = text('stream-partition', 'Partition');
@@ -25,7 +25,7 @@ export const trimButton = name => action('Trim', 'stream/trim', {
 });
 
 const COMPACTED_TITLES = {'true': 'Offsets (compacted)', 'with-retention': 'Offsets (compacted, with retention)'};
-const COMPACTION = [offset('compacted-to'), {...text('compacted-at', 'Last compaction'), cell: row => localTime(row['compacted-at'])}];
+const COMPACTION = [offset('compacted-to'), {...text('compacted-at', 'Last compaction'), cell: row => time(row['compacted-at'])}];
 
 export const offsetTable = (name, compact) => table({
   title: COMPACTED_TITLES[compact] ?? 'Offsets', operation: 'stream/describe', body: {name}, keys: ['stream-partition'],

@@ -3,12 +3,15 @@
 import {call} from './api.js';
 import {button, fill, h, panel} from './dom.js';
 import {label, number} from './format.js';
+import {worded} from './wording.js';
 
 const PAGE_ROWS = 25;
 /** Only such cells break within a word, so that addresses and short names stay whole. */
 const LONG_WORD = /^(?![\d.:]+$).*\S{13}/s;
 
 export const text = (key, title = label(key)) => ({title, sort: key, cell: row => row[key] || '–'});
+/** A sentence of the server. */
+export const sentence = key => ({...text(key), cell: row => worded(row[key]) || '–'});
 export const amount = (key, title = label(key), format = number) =>
   ({title, sort: `-${key}`, align: 'right', cell: row => format(row[key])});
 /** Without digit grouping, so that it can be copied into a field. */
@@ -19,19 +22,27 @@ export const optional = (column, key = column.sort) => ({...column, needs: key})
 
 export const actions = cell => ({title: 'Actions', align: 'actions', cell});
 
-/** `keys` names the columns that identify a row. */
-export function grid(title, columns, keys, onSort) {
+/** How a page's tables are searched, sorted and paged is kept with its entry in the browser's history, for Back and Reload. */
+export const recall = title => history.state?.[title];
+export const remember = (title, element, state) => element.isConnected && history.replaceState({...history.state, [title]: state}, '');
+
+/** `keys` names the columns that identify a row, and `sort` is the order at the start. */
+export function grid(title, columns, keys, onSort, sort) {
   const headers = columns.map((column, i) => h('th', {scope: 'col', class: column.align},
     onSort && column.sort ? button(column.title, () => sortBy(i)) : column.title));
   const body = h('tbody', {});
   const table = h('table', {'aria-label': title, hidden: true}, h('thead', {}, h('tr', {}, headers)), body);
   let shown = new Map();
-  let sort;
+  showOrder();
+
+  function showOrder() {
+    const sorted = columns.findIndex(column => sort && column.sort?.replace(/^-/, '') === sort.replace(/^-/, ''));
+    headers.forEach((header, i) => header.ariaSort = i !== sorted ? null : sort.startsWith('-') ? 'descending' : 'ascending');
+  }
 
   function sortBy(index) {
     sort = sort === columns[index].sort ? `-${sort}`.replace('--', '') : columns[index].sort;
-    headers.forEach(header => header.removeAttribute('aria-sort'));
-    headers[index].setAttribute('aria-sort', sort.startsWith('-') ? 'descending' : 'ascending');
+    showOrder();
     onSort(sort);
   }
 
@@ -85,16 +96,17 @@ export function pager(turn) {
 /** A live table of an operation's rows. With `local`, the browser pages a result that the server returns whole. */
 export function table({title, operation, body, columns, keys, empty, query = {}, prepare = rows => rows,
   paged = operation.endsWith('/list'), local = false}) {
-  const state = paged || local ? {search: '', offset: 0, count: PAGE_ROWS, ...query} : query;
+  const state = paged || local ? {search: '', offset: 0, count: PAGE_ROWS, ...query, ...recall(title)} : query;
   const change = values => {
     Object.assign(state, {offset: 0}, values);
+    remember(title, element, state);
     part.refresh();
   };
-  const rows = grid(title, columns, keys, paged && (sort => change({sort})));
+  const rows = grid(title, columns, keys, paged && (sort => change({sort})), paged ? state.sort : undefined);
   const pages = pager(by => change({offset: Math.max(0, state.offset + by * state.count)}));
   let typing;
   const search = paged && h('input', {
-    type: 'search', name: 'search', placeholder: 'Search', 'aria-label': `Search ${title.toLowerCase()}`,
+    type: 'search', name: 'search', value: state.search, placeholder: 'Search', 'aria-label': `Search ${title.toLowerCase()}`,
     input() {
       clearTimeout(typing);
       typing = setTimeout(() => change({search: search.value}), 150);

@@ -1,9 +1,11 @@
 // What the log knows about one message.
 
-import {field, form} from './dialogs.js';
+import {isOutage} from './api.js';
 import {badge, h} from './dom.js';
-import {label, localTime} from './format.js';
-import {table, text} from './table.js';
+import {label, time} from './format.js';
+import {field, form} from './forms.js';
+import {guarded} from './rights.js';
+import {sentence, table, text} from './table.js';
 
 const TONES = {
   'acknowledged': 'good', 'committed': 'good', 'dead-lettered': 'bad', 'expired': 'bad',
@@ -14,16 +16,16 @@ const PRESENT = ['waiting', 'in-flight', 'delayed', 'retained'];
 const eventTable = id => table({
   title: 'Events', operation: 'message/trace', body: {id}, keys: ['time', 'event'], empty: 'The log has no record of this message.',
   columns: [
-    {title: 'Time', cell: row => PRESENT.includes(row.event) && !row.time ? 'Now' : localTime(row.time)},
+    {title: 'Time', cell: row => PRESENT.includes(row.event) && !row.time ? 'Now' : time(row.time)},
     {title: 'Event', cell: row => badge(label(row.event), TONES[row.event] ?? 'muted')},
-    text('name', 'Destination'), text('subscription'), text('partition', 'Log'), text('transaction'), text('detail'),
+    text('name', 'Destination'), text('subscription'), text('partition', 'Log'), text('transaction'), sentence('detail'),
   ],
 });
 
 export function trace({id}) {
-  const events = id && Object.assign(eventTable(id), {live: false}); // a trace may scan the log
+  const events = id && Object.assign(eventTable(id), {poll: () => isOutage(events.failure) && events.refresh()}); // a trace may scan the log
   const input = field('message-id', {description: 'A JMSMessageID, starting with ID:'}, {required: true, value: id});
-  const search = form(input, h('button', {class: 'primary'}, 'Trace'), async values => {
+  const search = form(input, guarded(h('button', {class: 'primary'}, 'Trace'), 'message/trace'), async values => {
     const wanted = values['message-id'].trim();
     if (events && wanted === id) await events.refresh();
     else location.hash = `trace?${new URLSearchParams({id: wanted})}`;
