@@ -56,6 +56,7 @@ export function form(content, buttons, run, fields) {
     if (!control) return;
     control.closest('details')?.toggleAttribute('open', true);
     control.focus();
+    control.select();
     error.scrollIntoView({block: 'center'});
   }
 
