@@ -158,19 +158,18 @@ class ConsolePagesTest {
     void timesAreInUtcAndCanBePastedIntoAField() {
         node.ok("topic/create", "name", "s", "stream", true);
         node.ok("message/send", "kind", "topic", "name", "s", "text", "an event", "ttl-ms", 3_600_000);
-        Map<String, Object> sent =
-                node.ok("message/browse", "kind", "topic", "name", "s").rows().get(0);
+        TestNode.Response sent = node.ok("message/browse", "kind", "topic", "name", "s");
 
-        browser.open(node, "topic?name=s").sees(toSeconds(sent.get("timestamp")) + " UTC");
+        browser.open(node, "topic?name=s").sees(toSeconds(sent, "timestamp") + " UTC");
 
-        browser.press("Inspect").sees(toSeconds(sent.get("expires")));
+        browser.press("Inspect").sees(toSeconds(sent, "expires"));
         assertThat(browser.text()).doesNotContainPattern("\\dT\\d");
         browser.press("Close").type("from", "2999-01-01 00:00:00 UTC").press("Browse");
         browser.sees("No messages to show.");
     }
 
-    private static String toSeconds(Object isoTime) {
-        return isoTime.toString().substring(0, 19).replace('T', ' ');
+    private static String toSeconds(TestNode.Response browsed, String header) {
+        return browsed.column(header).get(0).substring(0, 19).replace('T', ' ');
     }
 
     @Test
