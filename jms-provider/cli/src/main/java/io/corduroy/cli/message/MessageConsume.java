@@ -44,6 +44,12 @@ import picocli.CommandLine.Parameters;
         })
 final class MessageConsume extends Action.OnServer {
 
+    /** A failure repeats a batch and raises its delivery counts, so a batch is small beside what has been written. */
+    private static final int WRITTEN_PER_BATCHED = 100;
+
+    private static final int MAX_BATCH = 1_000;
+    private static final boolean INTERACTIVE = Terminal.console().isPresent();
+
     @Mixin
     private final OutputOption output = new OutputOption();
 
@@ -102,56 +108,80 @@ final class MessageConsume extends Action.OnServer {
             connection.setClientID(clientId.get());
         }
         connection.start();
-        PrintWriter out = out();
+        int limit = outputFile.isPresent() ? Math.min(1, count) : count;
         ProgressReporter progress = new ProgressReporter(err(), "consumed", "messages");
         try (Session session = connection.createSession(Session.CLIENT_ACKNOWLEDGE);
                 MessageConsumer consumer = consumer(session)) {
-            while (progress.done() < (outputFile.isPresent() ? Math.min(1, count) : count)) {
-                Message message = wait.ms() == 0 ? consumer.receiveNoWait() : consumer.receive(wait.ms());
-                if (message == null) {
+            while (progress.done() < limit) {
+                Message first = wait.ms() == 0 ? consumer.receiveNoWait() : consumer.receive(wait.ms());
+                if (first == null) {
                     break;
                 }
-                if (outputFile.isPresent()) {
-                    BodyFile.write(message, outputFile.get());
-                } else {
-                    write(message, out, output.isJson(), bodyOnly);
-                }
-                awaitWritten(message, out);
-                message.acknowledge();
-                progress.add(1);
+                long size = Math.min(progress.done() / WRITTEN_PER_BATCHED, MAX_BATCH);
+                progress.add(consumeBatch(consumer, first, Math.min(size, limit - progress.done())));
             }
         }
         progress.end();
         return ExitCode.OK;
     }
 
-    /** Prints a line of JSON, or a header line and the body. Returns only if all of it was written. */
+    /**
+     * Writes and acknowledges a message, and as many of those waiting behind it as make a batch of that size.
+     *
+     * <p>A reader such as {@code head} takes all that a pipe holds, and discards what follows its last line. So the
+     * last message is written only after the others were read: a reader that takes it has come back for more.
+     *
+     * @return the number of messages
+     */
+    private int consumeBatch(MessageConsumer consumer, Message first, long size) throws JMSException {
+        Message last = first;
+        int received = 1;
+        for (; received < size; received++) {
+            Message next = consumer.receiveNoWait();
+            if (next == null) {
+                break;
+            }
+            write(last, out(), output.isJson(), bodyOnly);
+            last = next;
+        }
+        awaitWritten(first);
+        if (outputFile.isPresent()) {
+            BodyFile.write(last, outputFile.get());
+        } else {
+            write(last, out(), output.isJson(), bodyOnly);
+        }
+        awaitWritten(first);
+        last.acknowledge();
+        return received;
+    }
+
+    /** Prints a line of JSON, or a header line and the body. It avoids {@code println}, which flushes. */
     static void write(Message message, PrintWriter out, boolean json, boolean bodyOnly) throws JMSException {
         if (json && !bodyOnly) {
             String headers = JsonRows.object(MessageRow.jsonHeaders(message));
             out.append(headers, 0, headers.length() - 1).print(", \"body\": \"");
             MessageBody.write(message, part -> out.print(JsonRows.stringPart(part)));
-            out.println("\"}");
+            out.print("\"}");
         } else {
             if (!bodyOnly) {
-                out.println(Printable.line(headerLine(message)));
+                out.print(Printable.line(headerLine(message)) + System.lineSeparator());
             }
-            boolean interactive = Terminal.console().isPresent();
-            MessageBody.write(message, part -> out.print(interactive ? Printable.lines(part) : part));
-            out.println();
+            MessageBody.write(message, part -> out.print(INTERACTIVE ? Printable.lines(part) : part));
         }
+        out.print(System.lineSeparator());
     }
 
-    private void awaitWritten(Message message, PrintWriter out) throws JMSException {
+    private void awaitWritten(Message first) throws JMSException {
         if (outputFile.isPresent() && !FileArgument.isStandard(outputFile.get())) {
             return;
         }
+        PrintWriter out = out();
         // checkError flushes first
         if (out.checkError() || (out instanceof StandardOutput standard && !standard.awaitRead())) {
             throw new CommandFailure(
                     ExitCode.FAILED,
-                    "cannot write to standard output (closed pipe or full device); message " + message.getJMSMessageID()
-                            + " was not acknowledged");
+                    "cannot write to standard output (closed pipe or full device); message " + first.getJMSMessageID()
+                            + " was not acknowledged, nor was any later one");
         }
     }
 
