@@ -4,10 +4,7 @@ import io.corduroy.cli.command.ExitCode;
 import io.corduroy.cli.server.ServerRun;
 import io.corduroy.server.Node;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.Writer;
 import java.util.List;
-import picocli.CommandLine;
 
 /**
  * A training run for class data sharing: starts a server, runs a few client commands and exits. See
@@ -35,8 +32,7 @@ public final class ArchiveTrainingRun {
     }
 
     private static void say(String... command) {
-        CommandLine commandLine = Main.commandLine().setOut(new PrintWriter(Writer.nullWriter()));
-        int status = commandLine.execute(command);
+        int status = Main.execute(command);
         if (status != ExitCode.OK) {
             throw new IllegalStateException("\"" + String.join(" ", command) + "\" ended with status " + status);
         }

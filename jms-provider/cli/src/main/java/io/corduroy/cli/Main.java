@@ -26,7 +26,6 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.OptionalInt;
-import java.util.function.Predicate;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
@@ -102,7 +101,7 @@ public final class Main implements Runnable {
     }
 
     /** A plain server start skips picocli, so failures are also reported here. */
-    private static int execute(String[] arguments) {
+    static int execute(String[] arguments) {
         try {
             Arguments.requireDecoded(arguments);
             return ServerRun.ofPlain(List.of(arguments))
@@ -129,12 +128,7 @@ public final class Main implements Runnable {
                 return super.parseArgs(Arguments.withLiteralValues(this, arguments));
             }
         };
-        if (typedArguments.length > 0 && !NEED_ALL.contains(typedArguments[0])) {
-            addCommands(commandLine, typedArguments[0]::equals);
-        }
-        if (commandLine.getSubcommands().isEmpty()) {
-            addCommands(commandLine, name -> true);
-        }
+        addNamedCommands(commandLine, List.of(typedArguments));
         commandLine.registerConverter(DestinationArgument.class, DestinationArgument::parse);
         commandLine.registerConverter(DurationArgument.class, DurationArgument::parse);
         commandLine.setCaseInsensitiveEnumValuesAllowed(true);
@@ -146,13 +140,32 @@ public final class Main implements Runnable {
         return commandLine;
     }
 
-    private static void addCommands(CommandLine root, Predicate<String> wanted) {
-        for (Class<?> command : COMMANDS) {
-            if (wanted.test(command.getAnnotation(Command.class).name())) {
-                root.addSubcommand(command);
+    /** Adds the command that the first two words name, or else the group that the first one names, or else all. */
+    private static void addNamedCommands(CommandLine root, List<String> typed) {
+        if (typed.equals(List.of("--version"))) {
+            return;
+        }
+        int words = typed.isEmpty() || NEED_ALL.contains(typed.get(0)) ? 0 : Math.min(2, typed.size());
+        for (; root.getSubcommands().isEmpty(); words--) {
+            addCommands(root, typed.subList(0, words));
+        }
+    }
+
+    /** Adds the commands that begin with these words. */
+    private static void addCommands(CommandLine root, List<String> words) {
+        for (Class<?> type : COMMANDS) {
+            Command command = type.getAnnotation(Command.class);
+            if (words.isEmpty() || words.equals(List.of(command.name()))) {
+                root.addSubcommand(type);
+            } else if (words.get(0).equals(command.name())) {
+                for (Class<?> member : command.subcommands()) {
+                    if (words.get(1).equals(member.getAnnotation(Command.class).name())) {
+                        AdminCommands.group(root, command.name()).addSubcommand(member);
+                    }
+                }
             }
         }
-        AdminCommands.addTo(root, wanted);
+        AdminCommands.addTo(root, words);
     }
 
     /** A command whose output was lost has not succeeded. */

@@ -78,19 +78,30 @@ class LauncherTest {
         assertThat(argumentsOfJava(options, home)).contains("-XX:MaxNewSize=" + mib + "m ");
     }
 
+    @ParameterizedTest
+    @CsvSource({"queue, true", "message, true", "server, false", "mirror, false"})
+    void onlyShortCommandsCompileLater(String command, boolean later, @TempDir Path home) throws Exception {
+        assertThat(argumentsOfJava("", home, command).contains("-XX:CompileThresholdScaling"))
+                .isEqualTo(later);
+    }
+
     @Test
     void utf8IsSelectedWithoutALocale(@TempDir Path home) throws Exception {
         assertThat(argumentsOfJava("", home)).contains("LC_ALL=C.UTF-8");
     }
 
     private static String argumentsOfJava(String options, Path home) throws Exception {
+        return argumentsOfJava(options, home, "server");
+    }
+
+    private static String argumentsOfJava(String options, Path home, String command) throws Exception {
         Path script = Files.copy(Path.of("src/main/launcher/corduroy"), home.resolve("corduroy"));
         Files.createFile(home.resolve("corduroy.jar"));
         Files.createFile(home.resolve("corduroy.jsa"));
         Path java = Files.writeString(
                 Files.createDirectory(home.resolve("bin")).resolve("java"), "#!/bin/sh\necho LC_ALL=$LC_ALL \"$@\"\n");
         assertThat(java.toFile().setExecutable(true)).isTrue();
-        ProcessBuilder launcher = new ProcessBuilder("sh", script.toString());
+        ProcessBuilder launcher = new ProcessBuilder("sh", script.toString(), command);
         launcher.environment().keySet().retainAll(List.of("PATH"));
         launcher.environment().put("JAVA_HOME", home.toString());
         launcher.environment().put("JAVA_OPTS", options);

@@ -12,7 +12,6 @@ import io.corduroy.protocol.destination.DestinationSetting;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.function.Predicate;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -90,23 +89,28 @@ public final class AdminCommands {
 
     private AdminCommands() {}
 
-    /** Adds the commands whose first word is wanted. */
-    public static void addTo(CommandLine root, Predicate<String> wanted) {
+    /** Adds the commands that begin with the typed words. */
+    public static void addTo(CommandLine root, List<String> typed) {
         for (AdminVerb verb : AdminVerb.values()) {
             String[] words = verb.key().split("\\.", 2);
-            if (wanted.test(words[0]) && !VerbSpec.of(verb).isOfUsers()) { // those also edit files
+            if (begins(typed, words) && !VerbSpec.of(verb).isOfUsers()) { // those also edit files
                 group(root, words[0]).addSubcommand(words[1], new CommandLine(command(verb)));
             }
         }
-        if (wanted.test("stream")) {
+        if (begins(typed, "stream")) {
             addStreamCommands(group(root, "stream"));
         }
-        if (wanted.test("backup")) { // operators look for it here
+        if (begins(typed, "backup")) { // operators look for it here
             root.addSubcommand("backup", new CommandLine(command(AdminVerb.NODE_BACKUP)));
         }
     }
 
-    private static CommandLine group(CommandLine root, String name) {
+    private static boolean begins(List<String> typed, String... words) {
+        return typed.size() <= words.length && typed.equals(List.of(words).subList(0, typed.size()));
+    }
+
+    /** The group of that name, which is added without members if it is missing. */
+    public static CommandLine group(CommandLine root, String name) {
         CommandLine known = root.getSubcommands().get(name);
         if (known != null) {
             return known;
