@@ -21,7 +21,6 @@ import io.corduroy.protocol.message.SenderProperties;
 import io.corduroy.protocol.value.MessageIdentity;
 import io.corduroy.server.HttpService;
 import io.corduroy.server.admin.AdminAuthorizer.Caller;
-import io.corduroy.server.admin.BlockingClient;
 import io.corduroy.server.config.Settings;
 import jakarta.jms.JMSException;
 import java.nio.ByteBuffer;
@@ -49,14 +48,15 @@ final class MessageSending {
             new Field("ttl-ms", "integer", "Time to live in milliseconds. Default: unlimited."),
             new Field("delay-ms", "integer", "Delivery delay in milliseconds."));
     private static final int SESSION = 1;
-    private static final int SEQUENCE = 1;
     private static final long MAX_TIME_MS = TimeUnit.DAYS.toMillis(36_500);
 
     private final HttpService.Context context;
     private final SendRates rates = new SendRates();
+    private final SendingClients clients;
 
     MessageSending(HttpService.Context context) {
         this.context = context;
+        clients = new SendingClients(context.clients());
     }
 
     Map<String, Object> send(Caller caller, Map<String, ?> body) {
@@ -69,18 +69,25 @@ final class MessageSending {
         String group = fields.text("group").orElse("");
         long nowMs = System.currentTimeMillis();
         Schedule schedule = Schedule.of(fields, nowMs);
-        try (BlockingClient client = context.clients().get()) {
-            Route route = PendingResult.call(client, (engine, done) -> {
-                engine.openSession(SESSION);
-                engine.failBlockedSends(SESSION); // a waiting request would occupy a worker
+        return clients.with(sender -> {
+            int turn = sender.requests++;
+            Route route = PendingResult.call(sender.client, (engine, done) -> {
+                if (turn == 0) {
+                    engine.openSession(SESSION);
+                    engine.failBlockedSends(SESSION); // a waiting request would occupy a worker
+                }
+                engine.forgetDestination(destination); // it may have been deleted or have grown
                 engine.route(SESSION, destination, false, done);
             });
-            Route.Target target = route.targetFor(destination, group, message);
+            // Requests have no order among each other, so they take turns on the queue partitions.
+            int own = (route.ownQueuePartition() + turn) % route.partitionSet().size();
+            Route.Target target = route.withOwnQueuePartition(own).targetFor(destination, group, message);
+            long sequence = sender.sequences.merge(target.partition(), 1L, Long::sum);
             SendRequest request = new SendRequest(
                     SESSION,
                     target.destination(),
                     target.partition(),
-                    SEQUENCE,
+                    sequence,
                     false,
                     !fields.chooses("non-persistent", "false", "true"),
                     (int) fields.number("priority", 0, 9, 4),
@@ -92,9 +99,9 @@ final class MessageSending {
                     Origin.HERE,
                     message);
             ProducerIdentity producer =
-                    PendingResult.call(client, (engine, done) -> engine.send(request, new Confirmation(done)));
-            return Json.object("id", new MessageIdentity(producer.logId(), producer.number(), SEQUENCE).toString());
-        }
+                    PendingResult.call(sender.client, (engine, done) -> engine.send(request, new Confirmation(done)));
+            return Json.object("id", new MessageIdentity(producer.logId(), producer.number(), sequence).toString());
+        });
     }
 
     private ByteBuffer encode(Caller caller, RequestFields fields) {

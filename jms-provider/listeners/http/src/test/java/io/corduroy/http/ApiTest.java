@@ -152,6 +152,42 @@ class ApiTest {
         }
     }
 
+    /** The middle of a message ID is the number of its producer. */
+    @Test
+    void consecutiveSendsShareProducersAndStillSpreadOverQueuePartitions() {
+        node.ok("queue/create", "name", "many", "partitions", 3);
+
+        List<String> ids = IntStream.range(0, 300)
+                .mapToObj(i -> node.ok("message/send", "name", "many", "non-persistent", i % 2 == 0)
+                        .field("id")
+                        .toString())
+                .toList();
+
+        assertThat(ids).doesNotHaveDuplicates();
+        assertThat(ids.stream().map(id -> id.substring(0, id.lastIndexOf('-'))).distinct())
+                .hasSizeLessThan(150);
+        assertThat(ids.subList(0, 30).stream()
+                        .map(id -> id.substring(0, id.indexOf('-')))
+                        .distinct())
+                .as("logs")
+                .hasSize(3);
+        assertThat(node.stat("many", "messages")).isEqualTo("300");
+    }
+
+    @Test
+    void aSendSeesThatItsQueueWasDeletedOrReplacedSinceThePreviousOne() {
+        for (int partitions : new int[] {1, 3, 2, 1}) {
+            node.ok("queue/create", "name", "replaced", "partitions", partitions);
+            node.ok("message/send", "name", "replaced");
+
+            assertThat(node.stat("replaced", "messages")).isEqualTo("1");
+            node.ok("queue/delete", "name", "replaced", "force", true);
+        }
+
+        assertThat(node.post("message/send", "name", "replaced").status()).isEqualTo(404);
+        assertThat(node.post("queue/stat", "name", "replaced").status()).isEqualTo(404);
+    }
+
     @Test
     void aFullQueueRejectsASend() {
         node.ok("queue/create", "name", "full", "max-messages", 1);
