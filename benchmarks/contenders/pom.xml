@@ -18,6 +18,7 @@
         <module>classic</module>
         <module>qpid</module>
         <module>kafka</module>
+        <module>interfaces</module>
     </modules>
 
     <properties>

@@ -43,6 +43,11 @@
             <artifactId>artemis-amqp-protocol</artifactId>
             <version>${artemis.version}</version>
         </dependency>
+        <dependency>
+            <groupId>org.apache.artemis</groupId>
+            <artifactId>artemis-stomp-protocol</artifactId>
+            <version>${artemis.version}</version>
+        </dependency>
     </dependencies>
 
     <build>

@@ -64,7 +64,9 @@ public final class ArtemisServer {
                 .addAcceptorConfiguration(
                         "tcp",
                         "tcp://127.0.0.1:" + args[1]
-                                + (Boolean.getBoolean("contender.amqp") ? AMQP_OPTIONS : "?protocols=CORE")
+                                + (Boolean.getBoolean("contender.amqp")
+                                        ? AMQP_OPTIONS
+                                        : System.getProperty("contender.acceptor", "?protocols=CORE"))
                                 + tlsOptions());
         int timeoutNs = synced ? syncedWriteNs(directory) : 0;
         if (journal == JournalType.ASYNCIO) {

@@ -29,7 +29,12 @@ enum Client {
             "amqp",
             "jms.prefetchPolicy.all=10"),
     KAFKA("kafka", "io.corduroy.contender.KafkaProvider", "127.0.0.1:%d", "kafka", ""),
-    BARE("corduroy", BareProvider.class.getName(), "%d", "", "");
+    BARE("corduroy", BareProvider.class.getName(), "%d", "", ""),
+    STOMP("interfaces", "io.corduroy.contender.StompProvider", "tcp://127.0.0.1:%d", "stomp", ""),
+    WEBSOCKET("interfaces", "io.corduroy.contender.StompProvider", "ws://127.0.0.1:%d", "websocket", ""),
+    HTTP("interfaces", "io.corduroy.contender.HttpProvider", "http://127.0.0.1:%d", "http", ""),
+    BEANS("interfaces", "io.corduroy.contender.BeanProvider", "corduroy://127.0.0.1:%d", "listen", ""),
+    SPRING("interfaces", "io.corduroy.contender.SpringProvider", "corduroy://127.0.0.1:%d", "listen", "");
 
     /** The directory in {@code benchmarks/contenders}. */
     final String module;

@@ -41,6 +41,21 @@ record Contender(String name, List<String> options) {
         ALL.put("kafka", "broker=KAFKA client=KAFKA");
         ALL.put("kafka-no-fsync", "broker=KAFKA client=KAFKA fsync=false");
         ALL.put(BareServer.NAME, "broker=BARE client=BARE");
+        // Artemis' default window for a STOMP consumer is 10 KiB, and its largest WebSocket frame has 64 KiB.
+        String stomp = "broker=ARTEMIS argument=ASYNCIO vm=-Dcontender.acceptor=?protocols=STOMP"
+                + ";stompConsumerWindowSize=1048576;webSocketMaxFramePayloadLength=1048576";
+        ALL.put("corduroy-stomp", "client=STOMP");
+        ALL.put("artemis-aio-stomp", stomp + " client=STOMP");
+        ALL.put("corduroy-websocket", "client=WEBSOCKET");
+        ALL.put("artemis-aio-websocket", stomp + " client=WEBSOCKET");
+        ALL.put("corduroy-http", "client=HTTP");
+        ALL.put("corduroy-workers", "consumers=10 acknowledge-every=1");
+        ALL.put("corduroy-beans", "client=BEANS");
+        ALL.put("corduroy-spring", "client=SPRING consumers=10");
+        ALL.put(
+                "corduroy-embedded",
+                "broker=RUNNING servers=0 pinned=false address=corduroy:embedded:target/bench/embedded"
+                        + " url=node.keep-open=true");
     }
 
     /** Finds a contender. In {@code NAME:KEY=VALUE@DIRECTORY}, options follow its own, and Corduroy is that of another checkout. */

@@ -142,7 +142,7 @@ record Setup(
         List<String> all = new ArrayList<>();
         all.add(client.listener + ".address=127.0.0.1:" + port);
         all.add("log.durability=" + (fsync ? "fsync" : "os"));
-        if (client != Client.CORDUROY) {
+        if (!client.listener.equals(Client.CORDUROY.listener)) {
             all.add("listen.address=127.0.0.1:" + (port + 1));
         }
         if (http) {
