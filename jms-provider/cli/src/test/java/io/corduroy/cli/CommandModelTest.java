@@ -29,10 +29,12 @@ class CommandModelTest {
 
     @Test
     void everyCommandHasTheSameHelpWhenItIsBuiltAlone() {
-        Main.commandLine().getSubcommands().forEach((word, group) -> group.getSubcommands()
-                .forEach((name, command) -> assertThat(
-                                CommandRun.of(word, name, "--help").out())
-                        .isEqualTo(command.getUsageMessage(CommandLine.Help.Ansi.OFF))));
+        Main.commandLine()
+                .getSubcommands()
+                .forEach((word, group) -> group.getSubcommands()
+                        .forEach((name, command) -> assertThat(
+                                        CommandRun.of(word, name, "--help").out())
+                                .isEqualTo(command.getUsageMessage(CommandLine.Help.Ansi.OFF))));
     }
 
     @Test

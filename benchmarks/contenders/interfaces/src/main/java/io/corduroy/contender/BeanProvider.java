@@ -60,14 +60,15 @@ public final class BeanProvider extends JmsProvider {
     @Override
     public LoadConsumer inlet(Workload workload, int number, Arrivals arrivals) {
         MessageListener listener = new ArrivalListener(new InOrder(arrivals));
-        MessageEndpointFactory beans = stub(MessageEndpointFactory.class, (self, method, arguments) -> switch (method.getName()) {
-            case "createEndpoint" -> new Bean((XAResource) arguments[0], listener);
-            case "getEndpointClass" -> Bean.class;
-            case "isDeliveryTransacted" -> true;
-            case "hashCode" -> number;
-            case "equals" -> self == arguments[0];
-            default -> "load";
-        });
+        MessageEndpointFactory beans =
+                stub(MessageEndpointFactory.class, (self, method, arguments) -> switch (method.getName()) {
+                    case "createEndpoint" -> new Bean((XAResource) arguments[0], listener);
+                    case "getEndpointClass" -> Bean.class;
+                    case "isDeliveryTransacted" -> true;
+                    case "hashCode" -> number;
+                    case "equals" -> self == arguments[0];
+                    default -> "load";
+                });
         CorduroyActivationSpec spec = new CorduroyActivationSpec();
         spec.setDestination(workload.destinationName(0));
         spec.setDestinationType("jakarta.jms.Queue");

@@ -80,7 +80,10 @@ class ConsumeBatchesTest {
 
             @Override
             public void write(char[] text, int offset, int length) {
-                lines += (int) new String(text, offset, length).chars().filter(c -> c == '\n').count();
+                lines += (int) new String(text, offset, length)
+                        .chars()
+                        .filter(c -> c == '\n')
+                        .count();
             }
 
             @Override
@@ -164,9 +167,9 @@ class ConsumeBatchesTest {
     /** Checks that the file and the queue together have every message, and returns the number that both have. */
     private int repeatedOf(int total) throws IOException {
         List<String> written = written();
-        Await.until("the consumer is gone", () -> run("queue stat orders --output json")
-                .out()
-                .contains("\"consumers\": 0"));
+        Await.until(
+                "the consumer is gone",
+                () -> run("queue stat orders --output json").out().contains("\"consumers\": 0"));
         int remaining = remaining();
 
         assertThat(written).isEqualTo(bodies(0, written.size()));
@@ -193,8 +196,7 @@ class ConsumeBatchesTest {
     }
 
     private void send(int count) {
-        try (JMSContext context =
-                new CorduroyConnectionFactory(url).createContext(JMSContext.SESSION_TRANSACTED)) {
+        try (JMSContext context = new CorduroyConnectionFactory(url).createContext(JMSContext.SESSION_TRANSACTED)) {
             JMSProducer producer = context.createProducer();
             for (int number = 0; number < count; number++) {
                 producer.send(context.createQueue("orders"), String.valueOf(number));
