@@ -18,7 +18,8 @@ class CommandModelTest {
         CommandLine root = Main.commandLine(group, name, "--help");
 
         assertThat(root.getSubcommands()).containsOnlyKeys(group);
-        assertThat(root.getSubcommands().get(group).getSubcommands()).containsOnlyKeys(name);
+        assertThat(root.getSubcommands().values())
+                .allSatisfy(only -> assertThat(only.getSubcommands()).containsOnlyKeys(name));
     }
 
     @Test

@@ -25,6 +25,7 @@ final class TextSocket implements Closeable {
     private InputStream in;
 
     /** A response of HTTP, or a frame of STOMP. */
+    @SuppressWarnings("ArrayRecordComponent") // frames are never compared
     record Frame(String firstLine, Map<String, String> headers, byte[] body) {
         Frame require(String start) throws IOException {
             if (!firstLine.startsWith(start)) {
