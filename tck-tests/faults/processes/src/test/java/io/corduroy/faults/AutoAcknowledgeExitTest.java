@@ -1,9 +1,5 @@
 package io.corduroy.faults;
 
-import java.nio.file.Path;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.io.TempDir;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.client.AdminConnection;
@@ -19,10 +15,13 @@ import jakarta.jms.JMSException;
 import jakarta.jms.MessageConsumer;
 import jakarta.jms.MessageProducer;
 import jakarta.jms.Session;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -64,23 +63,30 @@ class AutoAcknowledgeExitTest {
     @ParameterizedTest
     @CsvSource({"receive, 25", "listener, 25", "receive, 777", "listener, 777", "listener, 1000"})
     void atMostTheLastMessageIsLeft(String style, int consumed) throws Exception {
-check(NodeConfig.defaults(), "", style, consumed);
-}
+        check(NodeConfig.defaults(), "", style, consumed);
+    }
 
-@ParameterizedTest
-@CsvSource({"receive, 777", "listener, 777"})
-void alsoWithTls(String style, int consumed, @TempDir Path directory) throws Exception {
-String store = directory.resolve("server.p12").toString();
-String generate = "-genkeypair -keyalg EC -dname CN=server -ext SAN=dns:localhost,ip:127.0.0.1 -storepass changeit -keystore";
-CommandProcess.runJdkTool("keytool", Stream.concat(Stream.of(generate.split(" ", -1)), Stream.of(store)).toList()).succeeded();
-NodeConfig encrypted = NodeConfig.parse("test", "tls: {enabled: true, key-store: '%s', key-store-password: changeit}".formatted(store));
+    @ParameterizedTest
+    @CsvSource({"receive, 777", "listener, 777"})
+    void alsoWithTls(String style, int consumed, @TempDir Path directory) throws Exception {
+        String store = directory.resolve("server.p12").toString();
+        String generate =
+                "-genkeypair -keyalg EC -dname CN=server -ext SAN=dns:localhost,ip:127.0.0.1 -storepass changeit -keystore";
+        CommandProcess.runJdkTool(
+                        "keytool",
+                        Stream.concat(Stream.of(generate.split(" ", -1)), Stream.of(store))
+                                .toList())
+                .succeeded();
+        NodeConfig encrypted = NodeConfig.parse(
+                "test", "tls: {enabled: true, key-store: '%s', key-store-password: changeit}".formatted(store));
 
-check(encrypted, "?tls.trustStorePassword=changeit&tls.trustStore=" + store, style, consumed);
-}
+        check(encrypted, "?tls.trustStorePassword=changeit&tls.trustStore=" + store, style, consumed);
+    }
 
-private static void check(NodeConfig config, String options, String style, int consumed) throws Exception {
-try (Node node = Node.start(config.with("node.id", "7104", "test").with("listen.address", "127.0.0.1:0", "test"))) {
-String url = node.listen() + options;
+    private static void check(NodeConfig config, String options, String style, int consumed) throws Exception {
+        try (Node node =
+                Node.start(config.with("node.id", "7104", "test").with("listen.address", "127.0.0.1:0", "test"))) {
+            String url = node.listen() + options;
             try (AdminConnection admin = (AdminConnection) new CorduroyConnectionFactory(url).createConnection()) {
                 Session session = admin.createSession();
                 MessageProducer producer = session.createProducer(session.createQueue("orders"));

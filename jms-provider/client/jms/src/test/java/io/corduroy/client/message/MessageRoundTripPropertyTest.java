@@ -90,13 +90,13 @@ class MessageRoundTripPropertyTest {
             List<String> names = Collections.list(message.getPropertyNames());
             names.remove("JMSXDeliveryCount");
             assertThat(names).containsExactlyElementsOf(properties.keySet());
-for (String name : names) {
-assertThat(message.getObjectProperty(name)).isEqualTo(properties.get(name));
-}
-message.clearProperties();
-for (String name : names) {
-assertThat(message.propertyExists(name)).isFalse();
-}
+            for (String name : names) {
+                assertThat(message.getObjectProperty(name)).isEqualTo(properties.get(name));
+            }
+            message.clearProperties();
+            for (String name : names) {
+                assertThat(message.propertyExists(name)).isFalse();
+            }
         }
     }
 
