@@ -48,7 +48,7 @@ final class Servers implements AutoCloseable {
                 .toList();
         setup.delays().compile(directory);
         if (setup.tls()) {
-            new TlsKey(directory).create();
+            new TlsKey(data(0)).create();
         }
         for (int index = 0; setup.delays().diskBudget() && index < setup.servers(); index++) {
             budgets.add(new DiskBudget(directory.resolve("budget-" + index)));
@@ -95,7 +95,7 @@ final class Servers implements AutoCloseable {
         List<String> command = setup.delays().environment(directory, network, false);
         List<String> vm = new ArrayList<>(furtherVm);
         if (setup.tls()) {
-            vm.addAll(new TlsKey(directory).vm("trustStore"));
+            vm.addAll(new TlsKey(data(0)).vm("trustStore"));
         }
         command.addAll(setup.driverCommand(ports, vm));
         return command;

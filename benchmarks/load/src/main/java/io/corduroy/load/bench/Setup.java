@@ -155,7 +155,7 @@ record Setup(
                     .collect(Collectors.joining(",", "cluster.nodes=", "")));
         }
         if (tls) {
-            all.addAll(new TlsKey(data.getParent()).settings());
+            all.addAll(new TlsKey(data).settings());
         }
         all.addAll(settings);
         List<String> command = launcher();
@@ -168,7 +168,7 @@ record Setup(
         List<String> options = new ArrayList<>(broker.vm());
         options.addAll(vm);
         if (tls) {
-            options.addAll(new TlsKey(data.getParent()).vm("keyStore"));
+            options.addAll(new TlsKey(data).vm("keyStore"));
         }
         Path libraries = target(HERE, broker.module).resolve("native/lib/linux-x86_64");
         if (Files.isDirectory(libraries)) {

@@ -5,12 +5,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A self-signed certificate for loopback in a directory, and what servers and clients need to use it. */
-record TlsKey(Path directory) {
+/** A self-signed certificate for loopback beside the servers' data directories, and what servers and clients need to use it. */
+record TlsKey(Path data) {
     private static final String PASSWORD = "benchmark";
 
     private String file() {
-        return directory.resolve("tls.p12").toString();
+        return data.resolveSibling("tls.p12").toString();
     }
 
     void create() throws IOException {

@@ -102,7 +102,7 @@ class HostileMessagePropertyTest {
             message.groupId();
             message.groupSeq();
             message.compression();
-            message.properties().keySet();
+            message.properties();
             message.forEachProperty((name, value) -> message.property(name));
             message.property("absent");
             message.body();

@@ -84,7 +84,8 @@ public final class CoreInput {
     /** Artemis' {@code SimpleString}: the length in bytes, then UTF-16, little-endian. */
     public String readText() throws MalformedFrameException {
         int length = readInt();
-        int start = require(length).arrayOffset() + in.position();
+        require(length);
+        int start = in.arrayOffset() + in.position();
         if (length % 2 != 0) {
             throw new MalformedFrameException("a text has an odd number of bytes");
         }
