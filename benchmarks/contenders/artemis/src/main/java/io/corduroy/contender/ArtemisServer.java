@@ -66,8 +66,6 @@ public final class ArtemisServer {
                         "tcp://127.0.0.1:" + args[1]
                                 + (Boolean.getBoolean("contender.amqp")
                                         ? AMQP_OPTIONS
-                                + (Boolean.getBoolean("contender.amqp")
-                                        ? AMQP_OPTIONS
                                         : System.getProperty("contender.acceptor", "?protocols=CORE"))
                                 + tlsOptions());
         int timeoutNs = synced ? syncedWriteNs(directory) : 0;
