@@ -51,6 +51,7 @@
         <logback.version>1.6.10</logback.version>
         <jspecify.version>1.0.1</jspecify.version>
         <picocli.version>4.7.7</picocli.version>
+        <bouncycastle.version>1.87</bouncycastle.version>
         <commons-io.version>2.22.0</commons-io.version>
         <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
         <nimbus-jose-jwt.version>10.11.1</nimbus-jose-jwt.version>

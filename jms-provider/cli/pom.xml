@@ -59,6 +59,12 @@
             <artifactId>commons-io</artifactId>
         </dependency>
         <dependency>
+            <!-- Encodes the certificates of "cluster init". The JDK signs them. -->
+            <groupId>org.bouncycastle</groupId>
+            <artifactId>bcprov-jdk18on</artifactId>
+            <version>${bouncycastle.version}</version>
+        </dependency>
+        <dependency>
             <groupId>info.picocli</groupId>
             <artifactId>picocli</artifactId>
         </dependency>
@@ -86,6 +92,12 @@
             <groupId>org.apache.artemis</groupId>
             <artifactId>artemis-jakarta-client</artifactId>
             <version>${artemis-amqp.version}</version>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>com.networknt</groupId>
+            <artifactId>json-schema-validator</artifactId>
+            <version>2.0.8</version>
             <scope>test</scope>
         </dependency>
         <dependency>
@@ -149,6 +161,16 @@
                                         <exclude>META-INF/versions/*/module-info.class</exclude>
                                         <exclude>module-info.class</exclude>
                                     </excludes>
+                                </filter>
+                                <filter>
+                                    <!-- Its algorithms and its provider are nine tenths of the library, and are not used. -->
+                                    <artifact>org.bouncycastle:bcprov-jdk18on</artifact>
+                                    <includes>
+                                        <include>org/bouncycastle/asn1/**</include>
+                                        <include>org/bouncycastle/crypto/Digest.class</include>
+                                        <include>org/bouncycastle/internal/asn1/**</include>
+                                        <include>org/bouncycastle/util/**</include>
+                                    </includes>
                                 </filter>
                                 <filter>
                                     <!-- JGroups has the same Apache license under the same name. -->

@@ -16,5 +16,16 @@ final class CompletionCommand extends Subcommand implements Runnable {
     @Override
     public void run() {
         out().print(AutoComplete.bash(spec.root().name(), spec.root().commandLine()));
+        out().print("""
+
+                # A setting's value follows its key without a space.
+                function _complete_corduroy_words() {
+                  _complete_corduroy "$@"
+                  if [[ ${COMPREPLY[0]} == *= ]]; then compopt -o nospace 2>/dev/null; fi
+                  return 0
+                }
+                complete -F _complete_corduroy_words -o default corduroy
+                """);
+        out().flush();
     }
 }

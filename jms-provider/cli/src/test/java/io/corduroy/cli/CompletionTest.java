@@ -19,13 +19,14 @@ class CompletionTest {
     void bashCompletesCommandsAndOptions(@TempDir Path directory) throws Exception {
         Path script = Files.writeString(
                 directory.resolve("script"), CommandRun.of("completion").out() + """
-                tab() { COMP_WORDS=("$@"); COMP_CWORD=$(($# - 1)); COMP_LINE="$*"; _complete_corduroy; echo "${COMPREPLY[@]}"; }
+                tab() { COMP_WORDS=("$@"); COMP_CWORD=$(($# - 1)); COMP_LINE="$*"; _complete_corduroy_words; echo "${COMPREPLY[@]}"; }
                 tab corduroy message exp
                 tab corduroy queue delete --for
+                        tab corduroy server start --set log.dur
                 """);
 
         CommandProcess bash = CommandProcess.runIn(directory, List.of("bash", script.toString()));
 
-        assertThat(bash.output()).isEqualTo("export\n--force\n");
+        assertThat(bash.output()).isEqualTo("export\n--force\nlog.durability=\n");
     }
 }

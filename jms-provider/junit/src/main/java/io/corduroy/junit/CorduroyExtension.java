@@ -2,6 +2,7 @@ package io.corduroy.junit;
 
 import io.corduroy.client.CorduroyXAConnectionFactory;
 import io.corduroy.server.ControlledBroker;
+import io.corduroy.server.port.ListenerProtocol;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.XAConnectionFactory;
 import java.io.IOException;
@@ -13,6 +14,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -73,6 +75,38 @@ public final class CorduroyExtension implements BeforeAllCallback, BeforeEachCal
         }
         settings.put(name, value);
         return this;
+    }
+
+    /**
+     * Opens listeners on free loopback ports, for applications that keep another broker's client. Each needs its module, such as
+     * {@code corduroy-artemis}, on the class path.
+     *
+     * @param protocols artemis, openwire, amqp, stomp, websocket or kafka
+     * @return this extension
+     * @throws IllegalArgumentException if a protocol is unknown
+     * @throws IllegalStateException if the broker is already running
+     */
+    public CorduroyExtension withListeners(String... protocols) {
+        List<String> known =
+                Stream.of(ListenerProtocol.values()).map(ListenerProtocol::key).toList();
+        for (String protocol : protocols) {
+            if (!known.contains(protocol)) {
+                throw new IllegalArgumentException("unknown protocol \"" + protocol + "\"; use one of " + known);
+            }
+            withSetting(protocol + ".address", "127.0.0.1:0");
+        }
+        return this;
+    }
+
+    /**
+     * The {@code host:port} of a listener. It stays the same across {@link #restart()}.
+     *
+     * @throws IllegalStateException if the broker is not running, or has no listener for the protocol
+     */
+    public String address(String protocol) {
+        return broker().address(protocol)
+                .orElseThrow(() -> new IllegalStateException(
+                        "no listener for \"" + protocol + "\" is open; name it in withListeners"));
     }
 
     /** The broker's URL, valid in this JVM. Client options can be appended after a question mark. */

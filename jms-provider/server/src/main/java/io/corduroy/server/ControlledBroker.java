@@ -1,10 +1,13 @@
 package io.corduroy.server;
 
+import io.corduroy.server.port.ListenerProtocol;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * An embedded standalone broker for tests, which can restart it and advance its clock. Its clients use the same clock, and reconnect
@@ -38,6 +41,19 @@ public final class ControlledBroker implements AutoCloseable {
     /** The URL by which connection factories in this process reach the broker. It has no options. */
     public String url() {
         return url;
+    }
+
+    /**
+     * The {@code host:port} of a listener, which stays the same across restarts.
+     *
+     * @param protocol artemis, openwire, amqp, stomp, websocket or kafka
+     * @return empty if the settings have no address for it
+     */
+    public Optional<String> address(String protocol) {
+        return Stream.of(ListenerProtocol.values())
+                .filter(each -> each.key().equals(protocol))
+                .findFirst()
+                .flatMap(handle.shared().node()::address);
     }
 
     /** The broker's time: the system's plus all advances. */

@@ -34,6 +34,7 @@ import io.corduroy.server.heap.PartitionHeap;
 import io.corduroy.server.lifecycle.CloseableStack;
 import io.corduroy.server.lifecycle.ClusterMember;
 import io.corduroy.server.lifecycle.FenceMarker;
+import io.corduroy.server.lifecycle.FirstImport;
 import io.corduroy.server.lifecycle.LoginWatch;
 import io.corduroy.server.lifecycle.LoopTimes;
 import io.corduroy.server.lifecycle.LoopWatchdog;
@@ -331,6 +332,9 @@ public final class Node implements AutoCloseable {
                     && !NodeLogs.offlineReplicas(storage, identity, given).areOfCluster()) {
                 // Set it first, because opened replicas look like those of a member.
                 DirectoryMark.JOINING.set(storage);
+                if (definitions.isPresent()) {
+                    DirectoryMark.DEFINITIONS_DUE.set(storage);
+                }
             }
             NodePartitions host = new NodePartitions(given, identity, storage, loops.main(), disks, clockMs);
             resources.onClose("the partitions", host::stop);
@@ -385,8 +389,10 @@ public final class Node implements AutoCloseable {
             rules.applyNow();
         }
         resources.own("the health reports", health).start();
-        if (definitions.isPresent()) {
-            definitions.get().apply(administration);
+        if (definitions.isPresent() && config.isStandalone()) {
+            definitions.get().apply(administration, false);
+        } else if (definitions.isPresent()) {
+            FirstImport.runIfDue(definitions.get(), administration, mode, host.storage);
         }
         inVm.listen(IN_VM_NAME, loops.main(), acceptor::acceptInVm);
         startMetrics();

@@ -1,10 +1,13 @@
 package io.corduroy.server;
 
 import io.corduroy.server.config.ConfigException;
+import io.corduroy.server.config.ListenAddress;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.config.Settings;
 import io.corduroy.server.partition.SystemClock;
+import io.corduroy.server.port.ListenerProtocol;
 import java.io.IOException;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -14,7 +17,9 @@ final class SharedNode {
 
     private static final Logger LOG = LoggerFactory.getLogger(SharedNode.class);
 
-    private final NodeConfig config;
+    /** A restart changes only its ports. */
+    private volatile NodeConfig config;
+
     private final boolean restartable;
 
     /** The number of open shares; guarded by the registry. */
@@ -81,8 +86,26 @@ final class SharedNode {
 
     synchronized void restart() throws IOException {
         requireRunning();
+        keepPorts();
         closeNode();
         node = start();
+    }
+
+    /** A listener that has chosen a free port opens the same one again, where its clients reconnect. */
+    private void keepPorts() {
+        NodeConfig kept = config;
+        for (ListenerProtocol protocol : ListenerProtocol.configured(kept)) {
+            List<ListenAddress> addresses = protocol.addresses(kept);
+            if (addresses.size() == 1 && addresses.get(0).port() == 0) {
+                int port = node.address(protocol)
+                        .flatMap(ListenAddress::parse)
+                        .orElseThrow()
+                        .port();
+                kept = kept.with(
+                        protocol.setting(), new ListenAddress(addresses.get(0).host(), port).toString(), "restart");
+            }
+        }
+        config = kept;
     }
 
     synchronized void stop() {

@@ -19,10 +19,8 @@ record ConversionReport(List<Finding> findings) {
 
     private static final String CLUSTER = """
 
-            To run a cluster instead of one server:
-            1. Copy this directory to the same path on three machines, and delete the line node.definitions from corduroy.yaml.
-            2. Add node.id (1, 2 or 3), and on all nodes the same cluster.nodes ("1=HOST1:9760,2=HOST2:9760,3=HOST3:9760") and cluster.secret.
-            3. Start the nodes, and run "corduroy definitions import definitions.json" once. Keep clients away until then: it turns the access rules on.""";
+            To run a cluster instead of one server, write its files from this directory:
+            corduroy cluster init NODE1 NODE2 NODE3 --from DIRECTORY --to cluster""";
 
     private Stream<Finding> unsupported() {
         return findings.stream()

@@ -3,6 +3,7 @@ package io.corduroy.cli.brokerconfig;
 import io.corduroy.cli.command.Action;
 import io.corduroy.cli.command.CommandFailure;
 import io.corduroy.cli.command.ExitCode;
+import io.corduroy.cli.output.ShellWord;
 import io.corduroy.server.login.PasswordHash;
 import io.corduroy.server.login.Users;
 import java.io.IOException;
@@ -141,17 +142,13 @@ public final class MigrateConfig extends Action {
         out.println("Unsupported items that need a decision: " + decisions.size() + ". Read "
                 + directory.resolve(ConfigImport.REPORT) + ". Next:");
         out.println("  corduroy server start --config "
-                + shellWord(directory.resolve(ConfigImport.CONFIGURATION).toString())
+                + ShellWord.of(directory.resolve(ConfigImport.CONFIGURATION).toString())
                 + (result.isInMemory() ? " --in-memory" : ""));
-        out.println("Commands reach it with --url " + shellWord(result.url())
+        out.println("Commands reach it with --url " + ShellWord.of(result.url())
                 + (result.passwords().isEmpty()
                         ? ""
                         : ", CORDUROY_USER=" + ConfigImport.ADMINISTRATOR + " and CORDUROY_PASSWORD_FILE="
-                                + shellWord(directory.resolve(PASSWORD_FILE).toString())));
+                                + ShellWord.of(directory.resolve(PASSWORD_FILE).toString())));
         out.flush();
-    }
-
-    private static String shellWord(String text) {
-        return text.matches("[\\w./:+-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
     }
 }

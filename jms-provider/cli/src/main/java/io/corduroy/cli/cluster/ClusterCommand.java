@@ -3,6 +3,7 @@ package io.corduroy.cli.cluster;
 import io.corduroy.cli.command.Action;
 import io.corduroy.cli.command.CommandGroup;
 import io.corduroy.cli.command.ExitCode;
+import io.corduroy.cli.setup.ClusterInit;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,8 +15,14 @@ import picocli.CommandLine.Option;
 /** {@code corduroy cluster}. */
 @Command(
         name = "cluster",
-        description = "Inspect, resize and recover a cluster.",
-        subcommands = {ClusterCommand.Demo.class, ClusterAdvise.class, ClusterFound.class, ClusterRecover.class})
+        description = "Set up, inspect, resize and recover a cluster.",
+        subcommands = {
+            ClusterInit.class,
+            ClusterCommand.Demo.class,
+            ClusterAdvise.class,
+            ClusterFound.class,
+            ClusterRecover.class
+        })
 public final class ClusterCommand extends CommandGroup {
 
     /** {@code corduroy cluster demo}. */

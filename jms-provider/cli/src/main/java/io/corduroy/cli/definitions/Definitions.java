@@ -8,7 +8,11 @@ import java.util.Optional;
 public final class Definitions {
     static final int VERSION = 1;
     static final String VERSION_KEY = "version";
+    static final String SCHEMA_KEY = "$schema";
     static final String ENFORCED_KEY = "enforce-access-rules";
+
+    /** Those of an empty file. */
+    public static final Definitions NONE = new Definitions(List.of(), Optional.empty());
 
     final List<Definition> entries;
 
@@ -27,6 +31,16 @@ public final class Definitions {
                         .filter(entry -> !VerbSpec.of(entry.section().verb).isOfAccessRules())
                         .toList(),
                 Optional.empty());
+    }
+
+    /** The same with the access rules turned on. */
+    public Definitions enforcing() {
+        return new Definitions(entries, Optional.of(true));
+    }
+
+    /** Whether they say that the access rules are on. */
+    public boolean isEnforced() {
+        return enforced.orElse(false);
     }
 
     boolean hasAccessRules() {

@@ -7,5 +7,5 @@ import picocli.CommandLine.Command;
 @Command(
         name = "definitions",
         description = "Export and import destinations, subscriptions and access rules as one file.",
-        subcommands = {DefinitionsExport.class, DefinitionsImport.class})
+        subcommands = {DefinitionsExport.class, DefinitionsImport.class, DefinitionsSchema.class})
 public final class DefinitionsCommand extends CommandGroup {}

@@ -133,7 +133,7 @@ public final class DefinitionsReader {
         } else if (RABBITMQ_KEYS.contains(key)) {
             throw new InvalidArgumentException(source + " has RabbitMQ's definitions, which cannot be imported:"
                     + " virtual hosts, exchanges and bindings have no equivalent");
-        } else {
+        } else if (!key.equals(Definitions.SCHEMA_KEY)) { // that one is for editors
             List<String> known = Stream.concat(
                             Stream.of(Section.values()).map(Section::key),
                             Stream.of(Definitions.VERSION_KEY, Definitions.ENFORCED_KEY))

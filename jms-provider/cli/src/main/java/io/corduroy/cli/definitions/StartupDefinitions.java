@@ -30,7 +30,8 @@ public final class StartupDefinitions implements StartupImport {
     public Changes read(Path file) {
         try (InputStream in = Files.newInputStream(file)) {
             Definitions definitions = DefinitionsReader.read(in, file.toString(), LOG::warn);
-            return service -> apply(definitions, (verb, arguments) -> run(service, verb, arguments));
+            return (service, unlessEnforced) ->
+                    apply(definitions, unlessEnforced, (verb, arguments) -> run(service, verb, arguments));
         } catch (InvalidArgumentException e) {
             throw new ConfigException("node.definitions: " + e.getMessage(), e);
         } catch (IOException e) {
@@ -38,9 +39,14 @@ public final class StartupDefinitions implements StartupImport {
         }
     }
 
-    private static void apply(Definitions definitions, ServerDefinitions.Verbs server) throws IOException {
+    private static void apply(Definitions definitions, boolean unlessEnforced, ServerDefinitions.Verbs server)
+            throws IOException {
         try {
-            for (Change change : ImportPlan.of(definitions, ServerDefinitions.matching(server, definitions))) {
+            Definitions present = ServerDefinitions.matching(server, definitions);
+            if (unlessEnforced && present.isEnforced()) {
+                return;
+            }
+            for (Change change : ImportPlan.of(definitions, present)) {
                 if (change.request().isPresent()) {
                     AdminRequest request = change.request().get();
                     server.administer(request.verb(), request.arguments());

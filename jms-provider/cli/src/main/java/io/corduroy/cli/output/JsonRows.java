@@ -7,6 +7,7 @@ import com.fasterxml.jackson.core.util.MinimalPrettyPrinter;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +30,7 @@ public final class JsonRows {
         return NUMBER.matcher(text).matches();
     }
 
-    /** Integers of more than 15 digits, NaN and infinities become strings. A map becomes a nested object. */
+    /** Integers of more than 15 digits, NaN and infinities become strings. A map becomes a nested object, and a list an array. */
     public static String object(Map<String, ?> row) {
         return write(json -> {
             json.setPrettyPrinter(new Spaced());
@@ -45,6 +46,12 @@ public final class JsonRows {
                 writeValue(json, member.getValue());
             }
             json.writeEndObject();
+        } else if (value instanceof List<?> items) {
+            json.writeStartArray();
+            for (Object item : items) {
+                writeValue(json, item);
+            }
+            json.writeEndArray();
         } else if (isLiteral(value)) {
             json.writeRawValue(String.valueOf(value));
         } else {

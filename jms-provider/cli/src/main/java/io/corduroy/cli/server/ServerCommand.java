@@ -1,8 +1,13 @@
 package io.corduroy.cli.server;
 
+import io.corduroy.cli.command.Action;
 import io.corduroy.cli.command.CommandGroup;
 import io.corduroy.cli.command.ConfigSources;
+import io.corduroy.cli.command.ExitCode;
+import io.corduroy.cli.command.SettingKeys;
 import io.corduroy.cli.command.Subcommand;
+import io.corduroy.cli.output.JsonRows;
+import io.corduroy.server.config.ConfigSchema;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.port.ExposureCheck;
 import java.nio.file.Path;
@@ -18,6 +23,7 @@ import picocli.CommandLine.Option;
         description = "Run a server, or print its configuration.",
         subcommands = {
             ServerCommand.Config.class,
+            ServerCommand.Schema.class,
             ServerStart.class,
             ServerArchive.class,
             ServerMarkRestored.class,
@@ -45,12 +51,27 @@ public final class ServerCommand extends CommandGroup {
 
         @Option(
                 names = "--set",
+                completionCandidates = SettingKeys.class,
                 paramLabel = "KEY=VALUE",
                 description = "Override a setting, such as log.durability=os; repeatable.")
         private List<String> assignments = List.of();
 
         public ConfigSources sources() {
             return new ConfigSources(file, data, listen, assignments);
+        }
+    }
+
+    /** {@code corduroy server schema}. */
+    @Command(
+            name = "schema",
+            description =
+                    "Print the JSON Schema of the configuration file, with which an editor completes and checks its keys.",
+            footer = "  corduroy server schema > corduroy.schema.json")
+    static final class Schema extends Action {
+        @Override
+        public Integer call() {
+            say(JsonRows.object(ConfigSchema.create()));
+            return ExitCode.OK;
         }
     }
 

@@ -52,22 +52,10 @@ class MigrateConfigTest {
     }
 
     @Test
-    void aClusterStartsFromTheStepsOfTheReport(@TempDir Path directory) throws IOException {
+    void aClusterHasTheConvertedRightsFromItsFirstStart(@TempDir Path directory) throws IOException {
         convert(directory, XML.replace(" persistent='false'", ""));
         Path results = directory.resolve("new");
-        assertThat(results.resolve("report.txt"))
-                .content()
-                .contains(
-                        "delete the line node.definitions",
-                        "node.id",
-                        "cluster.nodes",
-                        "cluster.secret",
-                        "definitions import");
-        Files.write(
-                results.resolve("corduroy.yaml"),
-                Files.readAllLines(results.resolve("corduroy.yaml")).stream()
-                        .filter(line -> !line.startsWith("node.definitions"))
-                        .toList());
+        assertThat(results.resolve("report.txt")).content().contains("corduroy cluster init");
         NodeConfig config = NodeConfig.read(results.resolve("corduroy.yaml"))
                 .withAssignment("listen.address=127.0.0.1:0")
                 .withAssignment("node.id=1")
@@ -76,18 +64,6 @@ class MigrateConfigTest {
 
         try (Node node = Node.start(config)) {
             String url = "--url=" + node.listen();
-            String password = "--password="
-                    + Files.readString(results.resolve("admin.password")).strip();
-            assertThat(CommandRun.of(
-                                    "definitions",
-                                    "import",
-                                    results.resolve("definitions.json").toString(),
-                                    url,
-                                    "--user=corduroy-admin",
-                                    password)
-                            .status())
-                    .isZero();
-
             assertThat(CommandRun.of(
                                     "message",
                                     "send",

@@ -2,6 +2,7 @@ package io.corduroy.protocol.value;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.protocol.admin.ReplayPoint;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -19,6 +20,16 @@ class IsoTimeTest {
                     .hasValue(timeMs);
         });
         assertThat(IsoTime.parse("2000-02-29T00:00Z")).hasValue(951_782_400_000L);
+    }
+
+    @Test
+    void aDateMeansItsStartInUtc() {
+        assertThat(IsoTime.parse("2000-02-29")).hasValue(951_782_400_000L);
+        assertThat(ReplayPoint.parse("2000-02-29"))
+                .isEqualTo(ReplayPoint.parse("2000-02-29T00:00Z"))
+                .isPresent();
+        assertThat(List.of("2100-02-29", "01.03.2026", "2026-3-1", "1772323200"))
+                .allMatch(text -> IsoTime.parse(text).isEmpty());
     }
 
     @Test

@@ -12,8 +12,12 @@ import java.util.ServiceLoader;
 public interface StartupImport {
     /** The content of a valid file. */
     interface Changes {
-        /** Makes the changes, and throws if one fails. */
-        void apply(AdminService administration) throws IOException;
+        /**
+         * Makes the changes, and throws if one fails.
+         *
+         * @param unlessEnforced whether a file with access rules is skipped if the server enforces its own
+         */
+        void apply(AdminService administration, boolean unlessEnforced) throws IOException;
     }
 
     /** Reads a file, and throws {@link ConfigException} if it is missing or invalid. */
@@ -21,18 +25,12 @@ public interface StartupImport {
 
     /** Reads the configured file, if there is one. */
     static Optional<Changes> of(NodeConfig config) {
-        return config.get(Settings.NODE_DEFINITIONS).map(file -> {
-            // A node that waited for a quorum with closed ports could not be used to repair its cluster.
-            if (!config.isStandalone()) {
-                throw new ConfigException(
-                        "node.definitions is for a standalone server; remove it, and run \"corduroy definitions import\" once before clients can reach the cluster");
-            }
-            return ServiceLoader.load(StartupImport.class, StartupImport.class.getClassLoader())
-                    .findFirst()
-                    .orElseThrow(
-                            () -> new ConfigException(
-                                    "node.definitions needs io.corduroy:corduroy-cli on the class path; add it or remove the setting"))
-                    .read(file);
-        });
+        return config.get(Settings.NODE_DEFINITIONS)
+                .map(file -> ServiceLoader.load(StartupImport.class, StartupImport.class.getClassLoader())
+                        .findFirst()
+                        .orElseThrow(
+                                () -> new ConfigException(
+                                        "node.definitions needs io.corduroy:corduroy-cli on the class path; add it or remove the setting"))
+                        .read(file));
     }
 }

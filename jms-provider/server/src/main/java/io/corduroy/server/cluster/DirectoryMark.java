@@ -9,6 +9,8 @@ public enum DirectoryMark {
     /** It started empty, and has not learned that its cluster stores no users. Without authentication, its logins wait for a leader. */
     JOINING("joining"),
 
+    /** It started empty with {@code node.definitions}, and has not seen them imported. Its ports stay closed until then. */
+    DEFINITIONS_DUE("definitions-due"),
     /** It has reached a cluster that took the place of its own. */
     SUPERSEDED("superseded"),
 

@@ -106,10 +106,14 @@ final class ConfigFile {
         }
     }
 
+    /** Whether its value may be a YAML list. */
+    static boolean takesList(Setting<?> setting) {
+        return setting.equals(Settings.CLUSTER_NODES) || setting.defaultValue() instanceof List;
+    }
+
     private String valueOf(Setting<?> setting, Node node) {
         List<String> parts = new ArrayList<>();
-        boolean isList = setting.equals(Settings.CLUSTER_NODES) || setting.defaultValue() instanceof List;
-        for (Node item : isList && node instanceof SequenceNode list ? list.getValue() : List.of(node)) {
+        for (Node item : takesList(setting) && node instanceof SequenceNode list ? list.getValue() : List.of(node)) {
             parts.add(scalar(setting.key(), item));
             checkPlaceholder(
                     setting.key(), item, "remove it and set the environment variable " + setting.environmentVariable());

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Prints a configuration as YAML, with every setting's description and allowed values. */
-final class ConfigPrinter {
+public final class ConfigPrinter {
 
     private static final String[] HEAD = {
         "# Configuration of a Corduroy node. Omitted settings have their default values.",
@@ -121,7 +121,8 @@ final class ConfigPrinter {
         out.append("  ".repeat(depth)).append(text).append('\n');
     }
 
-    private static String scalar(String text) {
+    /** A value as the configuration file must spell it. */
+    public static String scalar(String text) {
         return text.matches("[A-Za-z0-9/][A-Za-z0-9./_-]*(:[0-9]+)?") && !text.equalsIgnoreCase("null")
                 ? text
                 : quoted(text);

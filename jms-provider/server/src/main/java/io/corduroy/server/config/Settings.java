@@ -45,7 +45,7 @@ public final class Settings {
             "node.definitions",
             ValueType.path(),
             Optional.empty(),
-            "Definitions file that a standalone server imports at every start, before it opens a port.");
+            "Definitions file that is imported before a port opens: by a standalone server at every start, and by a cluster node when it starts with an empty directory.");
 
     public static final Setting<Long> NODE_MEMORY = Setting.of(
             "node.memory",
@@ -572,7 +572,8 @@ public final class Settings {
         return find(key).isPresent();
     }
 
-    static Optional<Setting<?>> find(String key) {
+    /** The setting with a key. */
+    public static Optional<Setting<?>> find(String key) {
         return ALL.stream().filter(setting -> setting.key().equals(key)).findFirst();
     }
 }

@@ -92,18 +92,23 @@ public final class Users {
 
     /** Replaces the file atomically, keeping its owner and permissions. A new file is readable by its owner only. */
     public void write(Path file) throws IOException {
-        StringBuilder text = new StringBuilder(HEAD).append('\n');
-        byName.forEach((name, account) ->
-                text.append(name).append(':').append(account.toText()).append('\n'));
         Path target = Files.exists(file) ? file.toRealPath() : file.toAbsolutePath();
         Path next = Files.createTempFile(target.getParent(), target.getFileName() + ".", ".new", ownersOnly());
         try {
-            Files.writeString(next, text);
+            Files.writeString(next, text());
             copyAccess(target, next);
             Files.move(next, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } finally {
             Files.deleteIfExists(next);
         }
+    }
+
+    /** The content of their file. */
+    public String text() {
+        StringBuilder text = new StringBuilder(HEAD).append('\n');
+        byName.forEach((name, account) ->
+                text.append(name).append(':').append(account.toText()).append('\n'));
+        return text.toString();
     }
 
     /** After an edit by root the server must still read the file, or it would keep accepting a removed user. */
