@@ -77,7 +77,8 @@ class ClusterInitTest {
         Map<Path, String> files = contents();
         List<String> secrets = new ArrayList<>(List.of("PRIVATE KEY", "corduroy-admin:"));
         Stream.of("admin/password", "prometheus/password", "nodes/a.test/cluster.secret")
-                .forEach(file -> secrets.add(files.get(Path.of(file)).strip()));
+                .forEach(file ->
+                        secrets.add(files.getOrDefault(Path.of(file), "").strip()));
         files.values().removeIf(text -> secrets.stream().noneMatch(text::contains));
 
         assertThat(files).hasSize(3 + 3 * 3);
@@ -221,6 +222,27 @@ class ClusterInitTest {
         // Nodes trust whatever their CA signs, so that is never the user's.
         assertThat(cluster.resolve("nodes/a.test/ca.crt")).hasSameTextualContentAs(cluster.resolve("authority/ca.crt"));
         assertThat(init("b.test").err()).contains("needs --certificates too");
+    }
+
+    @Test
+    void aKeyInACertificateFileIsNotCopiedAndAForeignIssuerIsRefused() throws IOException {
+        Path other = directory.resolve("other");
+        Path third = directory.resolve("third");
+        Stream.of(other, third).forEach(to -> CommandRun.of("cluster", "init", "a.test", "--to", to.toString()));
+        Path given = Files.createDirectory(directory.resolve("given"));
+        String key = Files.readString(other.resolve("nodes/a.test/node.key"));
+        Files.writeString(given.resolve("a.test.key"), key);
+        Files.writeString(given.resolve("a.test.crt"), Files.readString(other.resolve("nodes/a.test/node.crt")) + key);
+        Files.copy(third.resolve("clients/ca.crt"), given.resolve("ca.crt"));
+        assertThat(init("a.test", "--certificates", given.toString()).err()).contains("intermediate");
+        Files.writeString(given.resolve("ca.crt"), key + Files.readString(other.resolve("clients/ca.crt")));
+
+        succeed("a.test", "--certificates", given.toString());
+
+        assertThat(contents().entrySet())
+                .filteredOn(file -> file.getValue().contains("PRIVATE KEY"))
+                .allMatch(file -> file.getKey().toString().endsWith(".key"));
+        assertThat(succeed("--renew")).contains("are not renewed");
     }
 
     @Test

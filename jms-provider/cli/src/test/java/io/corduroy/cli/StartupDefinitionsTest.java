@@ -16,6 +16,8 @@ import java.util.function.IntFunction;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A server with {@code node.definitions}. */
 @Tag("slow")
@@ -72,8 +74,9 @@ class StartupDefinitionsTest {
         }
     }
 
-    @Test
-    void aNodeWithANewDiskDoesNotRestoreARevokedGrant(@TempDir Path directory) throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"enable", "disable"})
+    void aNodeWithANewDiskDoesNotRestoreARevokedGrant(String enforcement, @TempDir Path directory) throws Exception {
         String sections = """
 'queues': [{'name': 'a'}],
 'grants': [{'principal': 'anonymous', 'rights': 'admin'}, {'principal': 'user:eve', 'rights': 'send', 'on': 'a'}],
@@ -97,6 +100,7 @@ class StartupDefinitionsTest {
                 assertThat(CommandRun.of("acl", "list", "--url=" + third.listen())
                                 .out())
                         .contains("user:eve");
+                assertThat(CommandRun.of("acl", enforcement, url).status()).isZero();
                 assertThat(CommandRun.of("acl", "revoke", "user:eve", "send", "--on", "a", url)
                                 .status())
                         .isZero();

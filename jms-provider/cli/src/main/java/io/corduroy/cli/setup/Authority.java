@@ -162,7 +162,15 @@ record Authority(X509Certificate certificate, PrivateKey key) {
 
     private static Identity identityOf(X509Certificate certificate, PrivateKey key)
             throws IOException, GeneralSecurityException {
-        return new Identity(pem("CERTIFICATE", certificate.getEncoded()), pem("PRIVATE KEY", key.getEncoded()));
+        return new Identity(pem(certificate), pem("PRIVATE KEY", key.getEncoded()));
+    }
+
+    static String pem(X509Certificate... certificates) throws IOException, GeneralSecurityException {
+        StringBuilder text = new StringBuilder();
+        for (X509Certificate each : certificates) {
+            text.append(pem("CERTIFICATE", each.getEncoded()));
+        }
+        return text.toString();
     }
 
     private static String pem(String label, byte[] content) throws IOException {

@@ -72,23 +72,20 @@ record ClientFiles(List<Host> hosts, NodeTemplate template, Optional<String> iss
         }
         if (issuers.isPresent()) {
             files.add("clients/" + ClusterFolder.CA, issuers.get());
-            files.add("clients/truststore.p12", trustStore(issuers.get()));
+            ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+            trustStore(issuers.get()).store(bytes, STORE_PASSWORD.toCharArray());
+            files.add("clients/truststore.p12", bytes.toByteArray());
         }
     }
 
-    private static byte[] trustStore(String pem) throws IOException, GeneralSecurityException {
+    static KeyStore trustStore(String pem) throws IOException, GeneralSecurityException {
         KeyStore store = KeyStore.getInstance("PKCS12");
         store.load(null, null);
         for (Certificate each : CertificateFactory.getInstance("X.509")
                 .generateCertificates(new ByteArrayInputStream(pem.getBytes(StandardCharsets.UTF_8)))) {
             store.setCertificateEntry("ca-" + (store.size() + 1), each);
         }
-        if (store.size() == 0) {
-            throw new GeneralSecurityException(ClusterFolder.CA + " contains no certificate");
-        }
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        store.store(bytes, STORE_PASSWORD.toCharArray());
-        return bytes.toByteArray();
+        return store;
     }
 
     /** @param directory absolute, so that the profile works in any working directory */

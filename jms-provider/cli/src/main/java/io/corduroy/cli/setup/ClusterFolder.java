@@ -153,7 +153,7 @@ record ClusterFolder(
         return "the clients of this cluster trust only its own CA, so omit --certificates";
     }
 
-    private boolean hasGivenIdentity(Host host) {
+    boolean hasGivenIdentity(Host host) {
         return Files.exists(folderOf(host).resolve(GIVEN_IDENTITY + ".crt"));
     }
 

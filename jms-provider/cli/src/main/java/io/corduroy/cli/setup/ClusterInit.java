@@ -159,15 +159,17 @@ public final class ClusterInit extends Action {
                             ? ""
                             : " The converted broker had no access rules, so grant its users their rights."));
         }
+        if (hosts.size() < 3) {
+            say("A cluster needs three nodes to survive the loss of one.");
+        }
         template.otherFiles().forEach(file -> say("The settings name " + file + ", so each node needs that file too."));
         sayStart(folder, hosts);
         say("2. When all nodes have printed \"ready\", add a user for each application:");
         say("     . " + shown(directory.toAbsolutePath().resolve(ClientFiles.PROFILE)));
-        say("     corduroy user add shop --generate > shop.password");
+        say("     (umask 077; corduroy user add shop --generate > shop.password)");
         say("     corduroy acl grant user:shop send,consume,create --on 'queue:orders*'");
         say("3. Give applications the files in " + shown(directory.resolve("clients")) + ".");
-        clients.artemisUrl()
-                .ifPresent(url -> say("   Artemis' client survives the loss of a node with this URL:\n     " + url));
+        clients.artemisUrl().ifPresent(url -> say("   Artemis' client fails over with this URL:\n     " + url));
         say("4. Start Prometheus with --config.file=" + shown(directory.resolve("prometheus/prometheus.yml"))
                 + ", or copy its job.");
         say("The console is at https://" + hosts.get(0) + ":"
@@ -210,6 +212,10 @@ public final class ClusterInit extends Action {
         say(
                 "Wrote " + renewed
                         + ". Copy the files of each folder in it over those on that node, and keep their owner. No restart is needed.");
+        if (certificates.isEmpty() && known.stream().anyMatch(folder::hasGivenIdentity)) {
+            say(
+                    "These are for the links between nodes. Your certificates for clients are not renewed without --certificates.");
+        }
     }
 
     private void sayStart(ClusterFolder folder, List<Host> started) {

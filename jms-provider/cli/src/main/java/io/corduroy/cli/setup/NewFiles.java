@@ -17,6 +17,7 @@ import java.util.Objects;
 
 /** The files that a command is going to write below a directory. None is written if any of them exists. */
 final class NewFiles {
+    @SuppressWarnings("ArrayRecordComponent") // never compared
     private record Content(byte[] bytes, boolean secret) {}
 
     private final Path directory;

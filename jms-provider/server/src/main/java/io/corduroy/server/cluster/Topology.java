@@ -85,6 +85,13 @@ public final class Topology {
         return List.copyOf(nodes.values());
     }
 
+    /** Whether the latest process of any other node has opened its port for clients. */
+    public boolean haveOthersOpened() {
+        return cluster.map(Cluster::metadata).orElse(ClusterImage.EMPTY).nodes().values().stream()
+                .anyMatch(other ->
+                        other.number() != node && !other.clientAddress().isEmpty());
+    }
+
     /** Whether this node is drained or decommissioned, and another one can take its clients. */
     public boolean isDrained() {
         ClusterImage known = cluster.map(Cluster::metadata).orElse(ClusterImage.EMPTY);

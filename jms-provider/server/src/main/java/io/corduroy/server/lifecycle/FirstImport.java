@@ -24,7 +24,10 @@ public final class FirstImport {
 
     private FirstImport() {}
 
-    /** Blocks until the cluster has the definitions. An import turns the access rules on last, so they show that one was complete. */
+    /**
+     * Blocks until the cluster has the definitions. A node with a new disk must not repeat the import, which would undo later changes.
+     * Another node's open port shows that the import was complete, and so do enforced access rules, which it turns on last.
+     */
     public static void runIfDue(
             StartupImport.Changes changes, AdminService administration, NodeMode mode, Storage directory)
             throws IOException {
@@ -37,7 +40,11 @@ public final class FirstImport {
                 pause(POLL_MS);
             }
             try {
-                changes.apply(administration, true);
+                if (mode.topology().haveOthersOpened()) {
+                    LOG.info("this node does not import node.definitions, because its cluster serves clients already");
+                } else {
+                    changes.apply(administration, true);
+                }
                 DirectoryMark.DEFINITIONS_DUE.clear(directory);
                 return;
             } catch (IOException e) {
