@@ -51,6 +51,7 @@ class InitializedClusterTest {
 
     @Test
     @Tag("full")
+    @SuppressWarnings("try") // the nodes must end before their network
     void allClientsSurviveTheLossOfEachNodeARenewalAndANewNode() throws Exception {
         try (Net net = net();
                 NameServer dns = new NameServer(net, APPLICATION_HOST, directory);
