@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.apache.commons.io.file.PathUtils;
@@ -86,7 +87,7 @@ class InitializedClusterTest {
 
                 init("--renew");
                 for (int node = 1; node <= 3; node++) {
-                    nodes.remove(node).kill();
+                    Objects.requireNonNull(nodes.remove(node)).kill();
                     check(applications, "without node " + node);
                     PathUtils.copyDirectory(
                             renewed().resolve(Pods.name(node)), machine(node), StandardCopyOption.REPLACE_EXISTING);
@@ -161,7 +162,7 @@ class InitializedClusterTest {
                             "data"));
         }
         for (int node : numbers) {
-            nodes.get(node).await("ready corduroy+ssl://", Await.LIMIT_MS);
+            Objects.requireNonNull(nodes.get(node)).await("ready corduroy+ssl://", Await.LIMIT_MS);
         }
         Await.until(
                 "the cluster is healthy",
