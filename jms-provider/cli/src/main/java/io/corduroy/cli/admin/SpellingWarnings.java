@@ -1,9 +1,9 @@
 package io.corduroy.cli.admin;
 
 import io.corduroy.cli.command.DestinationArgument;
+import io.corduroy.cli.command.Warning;
 import io.corduroy.cli.message.StreamRead;
 import io.corduroy.protocol.admin.DestinationSpelling;
-import io.corduroy.server.text.Printable;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -26,14 +26,9 @@ public final class SpellingWarnings {
         CommandLine command = parsed.commandSpec().commandLine();
         for (ArgSpec argument : parsed.matchedArgs()) {
             for (String text : argument.originalStringValues()) {
-                warningOf(command.getCommand(), argument, text).ifPresent(warning -> print(command, warning));
+                warningOf(command.getCommand(), argument, text).ifPresent(warning -> Warning.print(command, warning));
             }
         }
-    }
-
-    public static void print(CommandLine command, String warning) {
-        command.getErr().println("warning: " + Printable.line(warning));
-        command.getErr().flush();
     }
 
     private static Optional<String> warningOf(Object command, ArgSpec argument, String text) {

@@ -1,10 +1,10 @@
 package io.corduroy.cli.definitions;
 
-import io.corduroy.cli.admin.SpellingWarnings;
 import io.corduroy.cli.command.Action;
 import io.corduroy.cli.command.CommandFailure;
 import io.corduroy.cli.command.ConnectionOptions;
 import io.corduroy.cli.command.ExitCode;
+import io.corduroy.cli.command.Warning;
 import io.corduroy.cli.output.OutputOption;
 import io.corduroy.client.AdminConnection;
 import io.corduroy.protocol.AdminVerb;
@@ -77,7 +77,7 @@ final class DefinitionsImport extends Action {
     }
 
     private void warn(String warning) {
-        SpellingWarnings.print(spec.commandLine(), warning);
+        Warning.print(spec.commandLine(), warning);
     }
 
     private static List<Change> plan(AdminConnection connection, Definitions definitions) throws JMSException {
