@@ -35,7 +35,13 @@ class Section7_9DeliveryDelayTest extends SectionTest {
 
         session.commit();
 
-        assertThat(browse(session(), queue)).containsExactly("m");
+        // A broker may release it just after the commit. With the delay counted again, it would follow this one.
+        producer.setDeliveryDelay(1);
+        producer.send(session.createTextMessage("later"));
+        session.commit();
+        MessageConsumer consumer = session().createConsumer(queue);
+        assertThat(receiveText(consumer)).isEqualTo("m");
+        assertThat(receiveText(consumer)).isEqualTo("later");
     }
 
     @Test
