@@ -118,6 +118,7 @@
                             <includeScope>runtime</includeScope>
                             <excludeGroupIds>io.corduroy</excludeGroupIds>
                             <includes>**/LICENSE*,**/NOTICE*,**/*-LICENSE,**/*-NOTICE,META-INF/license/**</includes>
+                            <excludes>**/*.class</excludes>
                             <useSubDirectoryPerArtifact>true</useSubDirectoryPerArtifact>
                             <outputDirectory>${project.build.directory}/legal/licenses</outputDirectory>
                         </configuration>
