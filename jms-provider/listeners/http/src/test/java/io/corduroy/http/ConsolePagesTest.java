@@ -67,7 +67,9 @@ class ConsolePagesTest {
         node.ok("message/send", "kind", "topic", "name", "events", "text", "first event");
         browser.open(node, "topics").sees("events Stream");
         node.close();
-        browser.press("events").sees("Subscriptions", "The server is unreachable.");
+        browser.open(node, "topic?name=events")
+                .sees("The server is unreachable.")
+                .misses("Create topic");
 
         node = new TestNode(settings);
 
