@@ -45,7 +45,7 @@ public final class Settings {
             "node.definitions",
             ValueType.path(),
             Optional.empty(),
-            "Definitions file that is imported before a port opens: by a standalone server at every start, and by a cluster node when it starts with an empty directory.");
+            "Definitions file that is imported before a port opens: by a standalone server at every start, and by a cluster at its first start. Give it to every node.");
 
     public static final Setting<Long> NODE_MEMORY = Setting.of(
             "node.memory",
