@@ -250,11 +250,21 @@ public final class PartitionEngine {
         journal.setNow(wallClockMs);
         AttachedClient client = clients.find(instance);
         if (command instanceof ClientFrame.SendRun run) {
-            for (ClientFrame.Send send : run.sends()) {
-                onCommand(client, send);
-            }
+            onRun(client, run);
         } else {
             onCommand(client, command);
+        }
+    }
+
+    private void onRun(@Nullable AttachedClient client, ClientFrame.SendRun run) {
+        List<ClientFrame.Send> sends = run.sends();
+        long recordsBefore = journal.appendedRecords();
+        onCommand(client, sends.get(0));
+
+        int together =
+                client != null && deferred.admitsRestOf(run) ? parts.router.routeRest(client, run, recordsBefore) : 0;
+        for (int i = 1 + together; i < sends.size(); i++) {
+            onCommand(client, sends.get(i));
         }
     }
 

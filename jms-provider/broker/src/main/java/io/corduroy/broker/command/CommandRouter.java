@@ -107,6 +107,15 @@ public final class CommandRouter {
         }
     }
 
+    /** Continues a run whose first send was just routed; see {@link SendHandler#onRestOfRun}. */
+    public int routeRest(AttachedClient client, ClientFrame.SendRun run, long recordsBefore) {
+        int appended = sends.onRestOfRun(client, run.sends(), recordsBefore);
+        if (appended > 0 && client.link.early) {
+            EarlyResponses.onExecuted(client, run, recordsBefore, journal);
+        }
+        return appended;
+    }
+
     /** Continues the operations that span partitions, and the commands that have waited for them. Called on every turn. */
     public void runOperations(BooleanSupplier hasRoom) {
         administration.operations().run();
@@ -169,7 +178,6 @@ public final class CommandRouter {
             case ROUTES_FORGOTTEN -> onRoutesForgotten(client, (ClientFrame.RoutesForgotten) command);
             case OPEN_PRODUCER -> sends.onOpenProducer(client, (ClientFrame.OpenProducer) command);
             case SEND -> sends.onSend(client, (ClientFrame.Send) command);
-            case SEND_RUN -> ((ClientFrame.SendRun) command).sends().forEach(send -> sends.onSend(client, send));
             case SEND_CHUNK -> sends.onSendChunk(client, (ClientFrame.SendChunk) command);
             case AWAIT_ROOM -> sends.onAwaitRoom(client, (ClientFrame.AwaitRoom) command);
             case EXCEED_LIMIT -> sends.onExceedLimit(client, (ClientFrame.ExceedLimit) command);

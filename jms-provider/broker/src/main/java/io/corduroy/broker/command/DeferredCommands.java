@@ -136,6 +136,14 @@ public final class DeferredCommands {
         return true;
     }
 
+    /** Whether the rest of a run need not be paced send by send, provided that its first send was not kept. */
+    public boolean admitsRestOf(ClientFrame.SendRun run) {
+        return !isBusy()
+                && rationed == null
+                && journal.pendingBytes() <= maxPendingBytes
+                && fanOut.isNeverPaced(run.sends().get(0).destinationId());
+    }
+
     private void setAside(AttachedClient client, Line line, Command commit) {
         line.commits.put(sessionOf(client, commit).orElseThrow(), commit);
     }

@@ -44,6 +44,16 @@ final class FanOutPacing {
         return draft == null || admits(draft.sends, draft.fanOut);
     }
 
+    /** Whether a destination is a queue, or a topic with few subscriptions. */
+    boolean isNeverPaced(int destination) {
+        Destination topic = state.destination(destination);
+        return topic == null || topic.isQueue() || isCheap(1, state.routes().fanOut(topic));
+    }
+
+    private boolean isCheap(long messages, long visits) {
+        return visits <= state.tuning().get(Threshold.FEW_SUBSCRIPTIONS) * messages;
+    }
+
     private boolean admitsTo(int destination, long messages) {
         Destination topic = state.destination(destination);
         return topic == null
@@ -84,7 +94,7 @@ final class FanOutPacing {
     }
 
     private boolean admits(long messages, long visits) {
-        if (visits <= state.tuning().get(Threshold.FEW_SUBSCRIPTIONS) * messages) {
+        if (isCheap(messages, visits)) {
             return true;
         }
         if (unapplied >= state.tuning().get(Threshold.VISITS_PER_TURN)) {

@@ -87,6 +87,11 @@ public final class AdmissionControl {
                 || destination.hasBindings();
     }
 
+    /** Whether any backlog that a destination's messages can enter has a limit. */
+    public boolean isLimited(Destination destination) {
+        return state.routes().any(destination, AdmissionControl::isCounted);
+    }
+
     // Durability
 
     /** The strongest durability among the backlogs that a destination's messages can enter. */

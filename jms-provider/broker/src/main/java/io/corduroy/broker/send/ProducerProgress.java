@@ -18,6 +18,9 @@ final class ProducerProgress {
     final long durableBefore;
 
     long highestDecided;
+
+    /** How many records the journal had appended when it last stored a send of this producer durably, outside a transaction. */
+    long storedAtRecord;
     /** Its session has sent before, through a producer that was dropped: it may have used the log for any topic. */
     boolean continuesSession;
     /** Error code numbers by sequence. */

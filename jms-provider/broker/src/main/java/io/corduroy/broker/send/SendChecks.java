@@ -71,6 +71,12 @@ final class SendChecks {
         if (denial.isPresent()) {
             return new SendRefusal(ErrorCode.NOT_AUTHORIZED, denial.get());
         }
+        return refusalOf(offer, destination);
+    }
+
+    /** The part of {@link #refusal} that depends on the offer. */
+    @Nullable
+    SendRefusal refusalOf(Offer offer, Destination destination) {
         SendRefusal problem = offer.problem();
         if (problem != null) {
             return problem;

@@ -35,6 +35,7 @@ import io.corduroy.protocol.frame.ClientFrame.SendChunk;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.message.ForeignHeader;
 import io.corduroy.protocol.value.ErrorCode;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Opens producers, and validates, deduplicates, appends and confirms their sends. */
@@ -54,6 +55,7 @@ public final class SendHandler implements LeaderTask {
     private final LogChoice logs;
     private final LargeSends large;
     private final BatchAppendHandler appends;
+    private final RunAppender runs;
     private final DuplicateChecks duplicates;
     private final DuplicateIdLimit duplicateIds;
     private final PatternGroups patternGroups;
@@ -85,6 +87,7 @@ public final class SendHandler implements LeaderTask {
         this.patternGroups = new PatternGroups(partition, state, journal);
         this.large = new LargeSends(partition, context.config(), journal, clients, limits);
         this.rules = new SendRules(placement, large);
+        this.runs = new RunAppender(journal, checks, rules, quotas, limits);
         this.logs = new LogChoice(state, journal, patternGroups);
         this.confirmations = new ConfirmationBatcher((progress, first, last) -> {
             AttachedClient client = clients.find(progress.producer.client().instance());
@@ -227,6 +230,28 @@ public final class SendHandler implements LeaderTask {
             return;
         }
         decide(client, progress, send, foreign, destination);
+    }
+
+    /**
+     * Appends further sends of a run if its first one has just been stored, and returns how many.
+     *
+     * @param recordsBefore how many records the journal had appended before the first send arrived
+     */
+    public int onRestOfRun(AttachedClient client, List<Send> sends, long recordsBefore) {
+        Send first = sends.get(0);
+        ProducerProgress progress = progressOf(client, first.producer());
+        Destination destination = state.destination(first.destinationId());
+        if (progress == null
+                || destination == null
+                || progress.storedAtRecord <= recordsBefore
+                || progress.highestDecided != first.sequence()
+                || progress.openBody != null) {
+            return 0;
+        }
+
+        int appended = runs.appendRest(client, progress, destination, sends);
+        traffic.onSent(client, destination.id(), appended);
+        return appended;
     }
 
     /** Refuses, drops, blocks or accepts a send that has no outcome yet. */
@@ -394,6 +419,7 @@ public final class SendHandler implements LeaderTask {
         Durability durability = log == LogKind.DURABLE ? quotas.durabilityOf(destination) : Durability.WRITTEN;
         if (log == LogKind.DURABLE) {
             bytes += journal.appendMessage(send, transaction, repeated, hasDuplicateId, durability);
+            progress.storedAtRecord = transaction == 0 ? journal.appendedRecords() : 0;
             if (!destination.isQueue()) {
                 progress.usesLogFor(destination.id(), state);
             } else if (transaction == 0 && destination.owner() != 0) {
