@@ -81,6 +81,7 @@ class ReferenceTest {
                         Stream.of("follows rules"))
                 .flatMap(cells -> cells)
                 .toArray(String[]::new));
+        List<String> everywhere = new ArrayList<>();
         for (DestinationSetting setting : DestinationSetting.values()) {
             List<String> cells = new ArrayList<>(List.of(code(setting.key())));
             for (DestinationType type : DestinationType.values()) {
@@ -93,8 +94,13 @@ class ReferenceTest {
                         });
             }
             cells.add(SettingTable.followsRules(setting) ? "yes" : "no");
-            page.row(cells.toArray(String[]::new));
+            if (cells.stream().skip(1).allMatch("yes"::equals)) {
+                everywhere.add(cells.get(0));
+            } else {
+                page.row(cells.toArray(String[]::new));
+            }
         }
+        page.block("The other settings apply to every kind and follow rules: " + String.join(", ", everywhere) + ".");
         assertCurrent("destination-settings.md", page);
     }
 
@@ -115,6 +121,9 @@ class ReferenceTest {
                 "Metrics",
                 "Metrics are published through JMX (`metrics.jmx`), in Prometheus format (`metrics.http-port` or `http.address`),"
                         + " and to the Micrometer registry of an application that embeds the broker.");
+        page.block("The tables give the names in Prometheus. A name that ends in `_total` is a counter, and the others"
+                + " are gauges. The other names follow from these: `corduroy_partition_dead_lettered_total` is"
+                + " `corduroy.partition.dead.lettered` in Micrometer, and the attribute `DeadLettered` in JMX.");
         addMetrics(page, "Node", "none");
         addMetrics(page, "Partition", "`partition`");
         addMetrics(page, "Destination", "`partition`, `kind`, `name`");
@@ -128,12 +137,9 @@ class ReferenceTest {
         page.block("## Mirror")
                 .block(
                         "A [mirror](../mirroring.md) serves only these, at `mirror.metrics-address` or `metrics.http-port`.");
-        page.table("Prometheus", "Type", "Description");
+        page.table("Metric", "Description");
         for (Object metric : (List<?>) constant("server.metrics.MetricDefinitions.OF_MIRROR")) {
-            page.row(
-                    code(call(metric, "prometheusName", "corduroy_mirror_")),
-                    call(metric, "counts").equals("true") ? "counter" : "gauge",
-                    prose(call(metric, "description")));
+            page.row(code(call(metric, "prometheusName", "corduroy_mirror_")), prose(call(metric, "description")));
         }
         page.block("## Histograms")
                 .block("Label: `partition`. Micrometer gets the count and the sum, without buckets.");
@@ -149,16 +155,16 @@ class ReferenceTest {
 
     private static void addMetrics(ReferencePage page, String type, String labels) throws ReflectiveOperationException {
         page.block("## " + type).block("MBean: `io.corduroy:type=" + type + ",*`. Labels: " + labels + ".");
-        page.table("Prometheus", "Micrometer", "JMX attribute", "Type", "Description");
+        page.table("Metric", "Description");
         String prefix = "corduroy." + type.toLowerCase(Locale.ROOT) + ".";
         for (Object metric :
                 (List<?>) constant("server.metrics.MetricDefinitions.OF_" + type.toUpperCase(Locale.ROOT))) {
-            page.row(
-                    code(call(metric, "prometheusName", prefix.replace('.', '_'))),
-                    code(prefix + call(metric, "name")),
-                    code(call(metric, "attributeName")),
-                    call(metric, "counts").equals("true") ? "counter" : "gauge",
-                    prose(call(metric, "description")));
+            String name = call(metric, "prometheusName", prefix.replace('.', '_'));
+            assertThat(name.endsWith("_total")).as(name).isEqualTo(Boolean.parseBoolean(call(metric, "counts")));
+            assertThat(name.replaceFirst("_total$", "").replace('_', '.')).isEqualTo(prefix + call(metric, "name"));
+            assertThat(call(metric, "attributeName"))
+                    .isEqualToIgnoringCase(call(metric, "name").replace(".", ""));
+            page.row(code(name), prose(call(metric, "description")));
         }
     }
 
@@ -169,14 +175,13 @@ class ReferenceTest {
         ReferencePage page = new ReferencePage(
                 "Error codes",
                 "When the broker rejects a request, `JMSException.getErrorCode()` returns one of these names.");
-        page.table("Code", "Wire number", "Meaning");
+        page.table("Code", "Meaning");
         for (ErrorCode error : ErrorCode.values()) {
             int declaration = source.indexOf(" " + error.name() + "(");
             String javadoc =
                     source.substring(source.lastIndexOf("/**", declaration) + 3, source.lastIndexOf("*/", declaration));
             page.row(
                     code(error.name()),
-                    String.valueOf(error.number()),
                     prose(javadoc.replaceAll("\\n\\s*\\*", " ").replaceAll("\\{@\\w+ #?([^}]*)}", "`$1`")));
         }
         assertCurrent("error-codes.md", page);
