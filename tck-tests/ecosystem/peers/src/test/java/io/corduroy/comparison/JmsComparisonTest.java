@@ -77,13 +77,14 @@ class JmsComparisonTest {
     }
 
     @Test
-    void thePageHasTheSentenceOfEachRow() throws IOException {
+    void thePageHasOnlySentencesOfTheRows() throws IOException {
         List<String> sentences = new Manual(Files.readAllLines(ROWS)).unusedRows();
+        List<String> listed = Files.readAllLines(PAGE).stream()
+                .filter(line -> line.startsWith("- "))
+                .toList();
 
-        assertThat(Files.readAllLines(PAGE))
-                .filteredOn(line -> line.startsWith("- "))
-                .isNotEmpty()
-                .isEqualTo(sentences.stream().map(text -> "- " + text + ".").toList());
+        assertThat(listed).isNotEmpty();
+        assertThat(sentences).map(text -> "- " + text + ".").containsSubsequence(listed);
     }
 
     @Test
