@@ -1,5 +1,9 @@
 package io.corduroy.cli;
 
+import io.corduroy.harness.CommandProcess;
+import java.security.KeyStore;
+import java.util.Base64;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
@@ -222,6 +226,28 @@ class ClusterInitTest {
         // Nodes trust whatever their CA signs, so that is never the user's.
         assertThat(cluster.resolve("nodes/a.test/ca.crt")).hasSameTextualContentAs(cluster.resolve("authority/ca.crt"));
         assertThat(init("b.test").err()).contains("needs --certificates too");
+    }
+
+    @Test
+    void anAddressThatACertificateHasOnlyAsADnsNameIsRefused() throws Exception {
+        Path store = directory.resolve("node.p12");
+        String options = "-genkeypair -alias node -keyalg EC -dname CN=node -ext san=dns:192.0.2.3 -storepass secret";
+        CommandProcess.runJdkTool(
+                        "keytool",
+                        Stream.concat(Stream.of(options.split(" ", -1)), Stream.of("-keystore", store.toString()))
+                                .toList())
+                .succeeded();
+        KeyStore keys = KeyStore.getInstance(store.toFile(), "secret".toCharArray());
+        Path given = Files.createDirectory(directory.resolve("given"));
+        writePem(given.resolve("192.0.2.3.crt"), "CERTIFICATE", keys.getCertificate("node").getEncoded());
+        writePem(given.resolve("192.0.2.3.key"), "PRIVATE KEY", keys.getKey("node", "secret".toCharArray()).getEncoded());
+
+        assertThat(init("192.0.2.3", "--certificates", given.toString()).err()).contains("of the type IP");
+    }
+
+    private static void writePem(Path file, String type, byte[] content) throws IOException {
+        String text = Base64.getMimeEncoder().encodeToString(content);
+        Files.writeString(file, "-----BEGIN " + type + "-----\n" + text + "\n-----END " + type + "-----\n");
     }
 
     @Test

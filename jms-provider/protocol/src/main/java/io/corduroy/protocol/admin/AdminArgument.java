@@ -62,7 +62,7 @@ public enum AdminArgument {
     MAX_RATE("rate", Type.TEXT, "Messages sent per second, user and node; none removes the limit."),
     CONNECTION("connection", Type.TEXT, "Connection ID, as shown by \"connection list\"."),
     GROUP("group", Type.TEXT, "ID of the consumer group."),
-    POSITION("position", Type.RESTRICTION, "earliest, latest, an offset or an ISO-8601 time."),
+    POSITION("position", Type.RESTRICTION, "earliest, latest, an offset, a date or an ISO-8601 time."),
     ONLY_TOPIC("topic", Type.DESTINATION, "Only this stream. In a reset, it may be new to the group."),
     ONLY_STREAM_PARTITION("stream-partition", Type.RESTRICTION, "Only this partition of each stream, from 0."),
     CLIENT("client", Type.TEXT, "Only connections whose ID, client ID, user or address contains this text."),
@@ -72,7 +72,7 @@ public enum AdminArgument {
     AT(
             "at",
             Type.TEXT,
-            "Also show the offset of this position: earliest, latest, or a time such as 2026-03-01T08:00:00Z."),
+            "Also show the offset of this position: earliest, latest, a date, or a time such as 2026-03-01T08:00:00Z."),
     ONLY_TO("only-to", Type.DESTINATION, "Only messages that came from this queue or subscription."),
     REWIND_TO("to", Type.POINT, "Required: " + ReplayPoint.FORMS + "."),
     REWIND_PARTITION("stream-partition", Type.RESTRICTION, "Only this partition of the stream, counted from 0."),
@@ -86,7 +86,7 @@ public enum AdminArgument {
     BEFORE(
             "before",
             Type.RESTRICTION,
-            "The first position to keep: an offset, a time such as 2026-03-01T08:00:00Z, or latest to keep nothing."),
+            "The first position to keep: an offset, a date, a time such as 2026-03-01T08:00:00Z, or latest to keep nothing."),
     ZONE("zone", Type.ZONE, "A zone, as in node.zone; none removes the preference."),
     MIRROR("mirror", Type.TEXT, "ID of the mirror, as shown by \"mirror list\"."),
     UNREAD("unread", Type.FLAG, "Delete a stream even if it has unread records, but not if it has subscriptions."),

@@ -16,7 +16,7 @@ import java.util.OptionalLong;
 public record ReplayPoint(Kind kind, long value, Optional<MessageIdentity> message) {
     /** The accepted forms, for help and errors. */
     public static final String FORMS =
-            "earliest, a time such as 2026-03-01T09:30:00Z, an age such as 15m, a JMSMessageID, or an offset of a stream";
+            "earliest, a date, a time such as 2026-03-01T09:30:00Z, an age such as 15m, a JMSMessageID, or an offset of a stream";
 
     /** The ways to give a point. */
     public enum Kind {

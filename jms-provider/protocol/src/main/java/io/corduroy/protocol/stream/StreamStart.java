@@ -17,7 +17,7 @@ public record StreamStart(boolean isOffset, long value) {
     public static final String PARTITION_OPTION = "stream.partition";
 
     /** The accepted texts, in words. */
-    public static final String ALLOWED = "earliest, latest, an offset, or a time such as 2026-03-01T08:00:00Z";
+    public static final String ALLOWED = "earliest, latest, an offset, a date, or a time such as 2026-03-01T08:00:00Z";
 
     /**
      * Parses a start.
