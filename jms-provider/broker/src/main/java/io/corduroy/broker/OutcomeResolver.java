@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * Resolves a cross-partition transaction whose client does not deliver the outcome to every participant. An outcome is
  * durable before it is sent, and a query for an undecided transaction rolls it back (decisions/0006).
  */
-final class OutcomeResolver implements PartitionMessage.Handler, LeaderTask {
+final class OutcomeResolver implements LeaderTask {
     private static final Logger LOG = LoggerFactory.getLogger(OutcomeResolver.class);
 
     private final int partition;
@@ -52,12 +52,7 @@ final class OutcomeResolver implements PartitionMessage.Handler, LeaderTask {
         coordinator.onEpochStarted();
     }
 
-    void onMessage(PartitionMessage message) {
-        message.dispatch(this);
-    }
-
-    @Override
-    public void onAskOutcome(AskOutcome message) {
+    void onAskOutcome(AskOutcome message) {
         TransactionName name = message.transaction();
         AttachedClient client = clients.findSettled(name.instance());
         boolean attached = client != null && client.client != null;
@@ -93,8 +88,7 @@ final class OutcomeResolver implements PartitionMessage.Handler, LeaderTask {
         }
     }
 
-    @Override
-    public void onTellOutcome(TellOutcome message) {
+    void onTellOutcome(TellOutcome message) {
         InDoubtTransactions.Part part = inDoubt.find(message.transaction());
         if (part == null) {
             if (message.committed()) { // already committed by its client or by an earlier message
@@ -124,8 +118,7 @@ final class OutcomeResolver implements PartitionMessage.Handler, LeaderTask {
         }
     }
 
-    @Override
-    public void onConfirmOutcome(ConfirmOutcome message) {
+    void onConfirmOutcome(ConfirmOutcome message) {
         coordinator.onConfirmed(message.from(), message.transaction());
     }
 

@@ -354,8 +354,12 @@ public final class PartitionEngine {
                 parts.kafka.onStep(kafka.from(), kafka.step());
             } else if (message instanceof PartitionMessage.Topics topics) {
                 parts.deletedTopics.onNotice(topics.from(), topics.notice());
+            } else if (message instanceof PartitionMessage.AskOutcome ask) {
+                parts.outcomes.onAskOutcome(ask);
+            } else if (message instanceof PartitionMessage.TellOutcome told) {
+                parts.outcomes.onTellOutcome(told);
             } else {
-                parts.outcomes.onMessage(message);
+                parts.outcomes.onConfirmOutcome((PartitionMessage.ConfirmOutcome) message);
             }
         }
     }

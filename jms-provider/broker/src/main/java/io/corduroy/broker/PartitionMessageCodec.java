@@ -73,13 +73,18 @@ public final class PartitionMessageCodec {
                     .put(copy)
                     .flip();
         }
-        int kind = message instanceof AskOutcome
-                ? ASK
-                : message instanceof TellOutcome reported ? (reported.committed() ? COMMITTED : ROLLED_BACK) : CONFIRM;
-        TransactionName transaction = message.transaction();
+        if (message instanceof TellOutcome told) {
+            return encode(told.committed() ? COMMITTED : ROLLED_BACK, told.from(), told.transaction());
+        }
+        return message instanceof AskOutcome ask
+                ? encode(ASK, ask.from(), ask.transaction())
+                : encode(CONFIRM, message.from(), ((ConfirmOutcome) message).transaction());
+    }
+
+    private static ByteBuffer encode(int kind, int from, TransactionName transaction) {
         return ByteBuffer.allocate(BYTES)
                 .put((byte) kind)
-                .putInt(message.from())
+                .putInt(from)
                 .putLong(transaction.instance().high())
                 .putLong(transaction.instance().low())
                 .putInt(transaction.session())
