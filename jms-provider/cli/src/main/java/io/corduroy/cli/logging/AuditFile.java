@@ -1,5 +1,6 @@
 package io.corduroy.cli.logging;
 
+import io.corduroy.transport.loop.SharedThread;
 import java.io.BufferedOutputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -51,11 +52,7 @@ final class AuditFile {
                 1,
                 TimeUnit.MINUTES,
                 new ArrayBlockingQueue<>(1),
-                task -> {
-                    Thread thread = new Thread(task, "corduroy-audit");
-                    thread.setDaemon(true);
-                    return thread;
-                },
+                task -> SharedThread.of(task, "corduroy-audit"),
                 new ThreadPoolExecutor.DiscardPolicy());
         return new AuditFile(path, MAX_FILE_BYTES, writer, line -> System.err.write(line, 0, line.length));
     }

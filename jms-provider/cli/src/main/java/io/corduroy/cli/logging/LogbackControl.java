@@ -4,6 +4,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import io.corduroy.server.admin.LogControl;
 import io.corduroy.server.trace.TraceLoggers;
+import io.corduroy.transport.loop.SharedThread;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -30,11 +31,8 @@ public final class LogbackControl implements LogControl {
     public LogbackControl() {}
 
     private static ScheduledThreadPoolExecutor timer() {
-        ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, task -> {
-            Thread thread = new Thread(task, "corduroy-log-level");
-            thread.setDaemon(true);
-            return thread;
-        });
+        ScheduledThreadPoolExecutor timer =
+                new ScheduledThreadPoolExecutor(1, task -> SharedThread.of(task, "corduroy-log-level"));
         timer.setRemoveOnCancelPolicy(true);
         return timer;
     }

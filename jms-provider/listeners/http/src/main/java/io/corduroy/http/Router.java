@@ -11,6 +11,7 @@ import io.corduroy.server.admin.AdminAuthorizer.Caller;
 import io.corduroy.server.config.HttpSettings;
 import io.corduroy.server.config.Settings;
 import io.corduroy.server.health.IsolationNotice;
+import io.corduroy.transport.loop.SharedThread;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -361,11 +362,7 @@ final class Router implements AutoCloseable {
     }
 
     private static ThreadFactory daemons(String name) {
-        return task -> {
-            Thread thread = new Thread(task, name);
-            thread.setDaemon(true);
-            return thread;
-        };
+        return task -> SharedThread.of(task, name);
     }
 
     private static ThreadPoolExecutor pool(String name, int threads) {

@@ -4,6 +4,7 @@ import io.corduroy.log.storage.Storage;
 import io.corduroy.protocol.mirror.Fence;
 import io.corduroy.protocol.mirror.MirrorRequest;
 import io.corduroy.server.partition.MirrorGateway;
+import io.corduroy.transport.loop.SharedThread;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -34,8 +35,7 @@ public final class FenceMarker {
         if (host.storage.list().contains(FILE)) {
             LOG.warn("the directory has the file {}: this node refuses clients, and fences its site", FILE);
             host.router().fence().hold(true);
-            Thread thread = new Thread(() -> record(host), "corduroy-fence");
-            thread.setDaemon(true);
+            Thread thread = SharedThread.of(() -> record(host), "corduroy-fence");
             resources.onClose("the pending fence", thread::interrupt);
             thread.start();
         }

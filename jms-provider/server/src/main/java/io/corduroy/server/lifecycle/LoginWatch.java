@@ -5,6 +5,7 @@ import io.corduroy.client.engine.Completion;
 import io.corduroy.server.admin.ClusterLogins;
 import io.corduroy.server.link.ClientAcceptor;
 import io.corduroy.server.login.UserDirectory;
+import io.corduroy.transport.loop.SharedThread;
 import io.corduroy.transport.loop.TaskGuard;
 import java.util.List;
 import java.util.Set;
@@ -24,11 +25,8 @@ public final class LoginWatch implements AutoCloseable {
     private final UserDirectory directory;
     private final ClusterLogins cluster;
     private final ClientAcceptor acceptor;
-    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(task -> {
-        Thread made = new Thread(task, "corduroy-login-watch");
-        made.setDaemon(true);
-        return made;
-    });
+    private final ScheduledExecutorService thread =
+            Executors.newSingleThreadScheduledExecutor(task -> SharedThread.of(task, "corduroy-login-watch"));
 
     /** Users who have left the file. Their proofs must not work for a later user of the same name. */
     private final Set<String> unrevoked = ConcurrentHashMap.newKeySet();

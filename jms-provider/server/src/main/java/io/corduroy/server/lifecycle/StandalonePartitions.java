@@ -22,6 +22,7 @@ import io.corduroy.server.partition.PartitionActivation;
 import io.corduroy.server.partition.PartitionRunner;
 import io.corduroy.server.partition.PartitionRunner.PartitionIdentity;
 import io.corduroy.transport.loop.Loop;
+import io.corduroy.transport.loop.SharedThread;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,12 +52,8 @@ public final class StandalonePartitions implements NodeMode, ClusterAcceptor {
     private final AtomicInteger prepared = new AtomicInteger();
     private final PartitionActivation activation;
     /** Not a disk thread: a starting partition waits for those. */
-    private final ExecutorService worker =
-            new ThreadPoolExecutor(0, 1, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), task -> {
-                Thread thread = new Thread(task, "corduroy-grow");
-                thread.setDaemon(true);
-                return thread;
-            });
+    private final ExecutorService worker = new ThreadPoolExecutor(
+            0, 1, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), task -> SharedThread.of(task, "corduroy-grow"));
 
     // Owned by the worker after the constructor.
     private final List<CompletableFuture<PartitionIdentity>> starts = new ArrayList<>();

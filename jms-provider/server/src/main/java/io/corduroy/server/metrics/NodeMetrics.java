@@ -1,6 +1,7 @@
 package io.corduroy.server.metrics;
 
 import io.corduroy.server.health.Problem;
+import io.corduroy.transport.loop.SharedThread;
 import io.corduroy.transport.loop.TaskGuard;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.io.IOException;
@@ -32,11 +33,8 @@ public final class NodeMetrics implements AutoCloseable {
 
     private final Supplier<CompletableFuture<NodeSnapshot>> source;
     private final Supplier<List<Problem>> problems;
-    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(task -> {
-        Thread made = new Thread(task, "corduroy-metrics");
-        made.setDaemon(true);
-        return made;
-    });
+    private final ScheduledExecutorService thread =
+            Executors.newSingleThreadScheduledExecutor(task -> SharedThread.of(task, "corduroy-metrics"));
     private final NodeMeters meters = new NodeMeters(this::latest);
     private final SamplingInterval interval = new SamplingInterval();
     /** Held while sampling, so that an older snapshot never replaces a newer one. */

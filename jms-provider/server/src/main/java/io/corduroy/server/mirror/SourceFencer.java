@@ -3,6 +3,7 @@ package io.corduroy.server.mirror;
 import io.corduroy.protocol.destination.MetadataImage;
 import io.corduroy.protocol.value.ErrorCode;
 import io.corduroy.transport.loop.Loops;
+import io.corduroy.transport.loop.SharedThread;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,12 +40,9 @@ public final class SourceFencer implements AutoCloseable {
         this.file = file;
         this.own = own;
         threads = source.addresses().stream()
-                .map(address -> new Thread(() -> run(address), "corduroy-fence-" + address))
+                .map(address -> SharedThread.of(() -> run(address), "corduroy-fence-" + address))
                 .toList();
-        for (Thread thread : threads) {
-            thread.setDaemon(true);
-            thread.start();
-        }
+        threads.forEach(Thread::start);
     }
 
     private void run(String address) {

@@ -1,5 +1,6 @@
 package io.corduroy.server.mirror;
 
+import io.corduroy.transport.loop.SharedThread;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -35,9 +36,7 @@ public final class SourceProbe {
     }
 
     private static void start(Runnable probe) {
-        Thread thread = new Thread(probe, "corduroy-probe");
-        thread.setDaemon(true);
-        thread.start();
+        SharedThread.of(probe, "corduroy-probe").start();
     }
 
     private static boolean respondsAt(String address) {

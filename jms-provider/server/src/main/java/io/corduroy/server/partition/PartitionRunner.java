@@ -25,6 +25,7 @@ import io.corduroy.protocol.value.ErrorCode;
 import io.corduroy.server.metrics.PartitionSnapshot;
 import io.corduroy.server.partition.EngineTurns.FixedRole;
 import io.corduroy.transport.loop.Loop;
+import io.corduroy.transport.loop.SharedThread;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -383,9 +384,7 @@ public final class PartitionRunner implements PartitionShell, PartitionAcceptor 
 
     @Override
     public void backUp(String label, BackupOutcome outcome) {
-        Thread writer = new Thread(() -> writeBackup(label, outcome), "corduroy-backup");
-        writer.setDaemon(true);
-        writer.start();
+        SharedThread.of(() -> writeBackup(label, outcome), "corduroy-backup").start();
     }
 
     private void writeBackup(String label, BackupOutcome outcome) {
