@@ -15,11 +15,11 @@ import java.util.Set;
  *
  * <p>If a process is writing to the log (see {@link io.corduroy.log.storage.FileStorage#isLocked}), its end and
  * recently deleted segments may be reported as false problems.
+ *
+ * @param storage a directory of one log, may be read-only
  */
-public final class LogInspector {
+public record LogInspector(Storage storage) {
     private static final int WINDOW_BYTES = 1 << 20;
-
-    private final Storage storage;
 
     /** Kinds of problem, in increasing severity. */
     public enum Severity {
@@ -52,17 +52,13 @@ public final class LogInspector {
             int segmentFiles,
             long segmentFileBytes,
             int spareFiles,
-            long spareFileBytes,
             int checkpointFiles,
-            long checkpointFileBytes,
             long batches,
             long records,
             long recordBytes,
             long batchBytes,
             long firstPosition,
             long endPosition,
-            long firstTimestampMs,
-            long lastTimestampMs,
             long lastEpoch,
             long checkpointPosition,
             long liveRecords,
@@ -94,11 +90,6 @@ public final class LogInspector {
 
         /** Reports how many bytes of the segment files have been scanned. */
         void at(long doneBytes, long totalBytes);
-    }
-
-    /** @param storage a directory of one log, may be read-only */
-    public LogInspector(Storage storage) {
-        this.storage = storage;
     }
 
     /**
