@@ -13,20 +13,13 @@ import org.slf4j.LoggerFactory;
  * A zero-filled file that is deleted when a checkpoint finds the disk full. Without a checkpoint no segment can be
  * deleted, so the disk would stay full. It is sized for the newest checkpoint plus growth, and takes back what the
  * checkpoint has left.
+ *
+ * @param leastBytes minimum size of the reserve
  */
-final class CheckpointReserve {
+record CheckpointReserve(Storage storage, long leastBytes) {
     private static final Logger LOG = LoggerFactory.getLogger(CheckpointReserve.class);
     static final String FILE = "reserve";
     private static final int ZEROS_BYTES = 64 << 10;
-
-    private final Storage storage;
-    private final long leastBytes;
-
-    /** @param leastBytes minimum size of the reserve */
-    CheckpointReserve(Storage storage, long leastBytes) {
-        this.storage = storage;
-        this.leastBytes = leastBytes;
-    }
 
     static CheckpointReserve of(Storage storage, LogConfig config) {
         return new CheckpointReserve(storage, config.checkpointReserveBytes());

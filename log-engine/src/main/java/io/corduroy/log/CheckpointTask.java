@@ -12,19 +12,21 @@ import org.slf4j.LoggerFactory;
 /**
  * Writes one checkpoint. Run it once on the background thread and pass the result to
  * {@link PartitionLog#onCheckpointed} on the owner's thread. An {@link IOException} is reported in the result.
+ *
+ * @param fsyncFirst segments with applied records that may not be fsynced yet
+ * @param obsolete older checkpoints that neither this one nor its predecessor needs
  */
-public final class CheckpointTask {
+public record CheckpointTask(
+        Storage storage,
+        CheckpointHeader header,
+        CheckpointState state,
+        List<SegmentFile> fsyncFirst,
+        List<String> obsolete,
+        CheckpointReserve reserve,
+        LogTuning tuning) {
     private static final Logger LOG = LoggerFactory.getLogger(CheckpointTask.class);
     /** Longest entry of a {@link CheckpointState}. */
     public static final int MAX_ENTRY_BYTES = 16 << 20;
-
-    private final Storage storage;
-    private final CheckpointHeader header;
-    private final CheckpointState state;
-    private final List<SegmentFile> fsyncFirst;
-    private final List<String> obsolete;
-    private final CheckpointReserve reserve;
-    private final LogTuning tuning;
 
     /**
      * The outcome of the task.
@@ -38,27 +40,6 @@ public final class CheckpointTask {
         public long appliedPosition() {
             return header.appliedPosition();
         }
-    }
-
-    /**
-     * @param fsyncFirst segments with applied records that may not be fsynced yet
-     * @param obsolete older checkpoints that neither this one nor its predecessor needs
-     */
-    CheckpointTask(
-            Storage storage,
-            CheckpointHeader header,
-            CheckpointState state,
-            List<SegmentFile> fsyncFirst,
-            List<String> obsolete,
-            CheckpointReserve reserve,
-            LogTuning tuning) {
-        this.storage = storage;
-        this.header = header;
-        this.state = state;
-        this.fsyncFirst = fsyncFirst;
-        this.obsolete = obsolete;
-        this.reserve = reserve;
-        this.tuning = tuning;
     }
 
     /** Writes, fsyncs and renames the file. Blocks on the disk. */

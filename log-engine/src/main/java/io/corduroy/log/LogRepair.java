@@ -16,10 +16,8 @@ import java.util.Optional;
  * <p>All methods block on the disk. Call them on the thread that runs the log's {@link MaintenanceTask}s, so that no
  * segment is recycled during a call.
  */
-public final class LogRepair {
+public record LogRepair(Storage storage) {
     private static final int WINDOW_BYTES = 256 << 10;
-
-    private final Storage storage;
 
     /**
      * The outcome of one verification step.
@@ -28,11 +26,6 @@ public final class LogRepair {
      * @param readBytes how much was read
      */
     public record Verified(long nextPosition, long readBytes) {}
-
-    /** Works on the log in this directory. */
-    public LogRepair(Storage storage) {
-        this.storage = storage;
-    }
 
     /** Whether a file consists of batches, which {@link #restore} can replace. */
     public static boolean isSegment(String file) {

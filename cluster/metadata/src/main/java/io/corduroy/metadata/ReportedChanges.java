@@ -18,15 +18,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Finds what the nodes report about themselves and their replicas that the metadata does not say yet. */
-final class ReportedChanges {
+record ReportedChanges(Collection<NodeReport> heard) {
     /** The smallest increase in copy progress that is recorded. */
     private static final int NOTICEABLE_PERCENT = 5;
-
-    private final Collection<NodeReport> heard;
-
-    ReportedChanges(Collection<NodeReport> heard) {
-        this.heard = heard;
-    }
 
     /** Adds a record for each difference between the reports and the image with the records so far. */
     void addTo(List<MetadataRecord> records, ClusterImage image) {

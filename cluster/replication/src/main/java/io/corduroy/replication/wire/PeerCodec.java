@@ -34,8 +34,10 @@ import java.util.List;
 /**
  * Codec for the peer frames that the package documentation describes. Encoding references batches; decoding copies and
  * validates them. Immutable and thread-safe.
+ *
+ * @param maxFrameBytes longer frames are refused in either direction
  */
-public final class PeerCodec implements FrameCodec<PeerFrame> {
+public record PeerCodec(int maxFrameBytes) implements FrameCodec<PeerFrame> {
     private static final int HELLO = 1;
     private static final int VOTE_REQUEST = 2;
     private static final int VOTE_RESPONSE = 3;
@@ -60,18 +62,6 @@ public final class PeerCodec implements FrameCodec<PeerFrame> {
     private static final int MAX_FILES = 1 << 20;
     private static final int MAX_VOTERS = 1 << 12;
     private static final int HEAD_BYTES = 64;
-
-    private final int maxFrameBytes;
-
-    /** @param maxFrameBytes longer frames are refused in either direction */
-    public PeerCodec(int maxFrameBytes) {
-        this.maxFrameBytes = maxFrameBytes;
-    }
-
-    @Override
-    public int maxFrameBytes() {
-        return maxFrameBytes;
-    }
 
     @Override
     public int sizeOf(PeerFrame frame) {

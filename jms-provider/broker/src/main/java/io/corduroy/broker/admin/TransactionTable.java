@@ -23,18 +23,8 @@ import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
 /** Transactions for administrators, as rows of text. */
-public final class TransactionTable {
+public record TransactionTable(int partition, PartitionState state, InDoubtTransactions inDoubt) {
     private static final int LISTED_TOPICS = 10;
-
-    private final int partition;
-    private final PartitionState state;
-    private final InDoubtTransactions inDoubt;
-
-    public TransactionTable(int partition, PartitionState state, InDoubtTransactions inDoubt) {
-        this.partition = partition;
-        this.state = state;
-        this.inDoubt = inDoubt;
-    }
 
     /** The row of a branch that was decided or forgotten, none if it is not known. */
     List<Map<String, String>> rows(AdminVerb verb, BranchId branch, BranchState outcome) {

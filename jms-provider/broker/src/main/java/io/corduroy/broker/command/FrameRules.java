@@ -27,7 +27,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The rights that each client command requires. A command without a rule requires the admin right. */
-public final class FrameRules {
+public record FrameRules(
+        PartitionSettings config, PartitionState state, DestinationPlacement placement, XABranches branches) {
     private static final Map<Class<?>, Rule<ClientFrame.Command>> RULES = new HashMap<>();
 
     static {
@@ -83,21 +84,8 @@ public final class FrameRules {
         allow(ClientFrame.Prepare.class);
     }
 
-    private final PartitionSettings config;
-    private final PartitionState state;
-    private final DestinationPlacement placement;
-    private final XABranches branches;
-
     private interface Rule<T> {
         Optional<String> denial(FrameRules rules, AttachedClient client, T command);
-    }
-
-    public FrameRules(
-            PartitionSettings config, PartitionState state, DestinationPlacement placement, XABranches branches) {
-        this.config = config;
-        this.state = state;
-        this.placement = placement;
-        this.branches = branches;
     }
 
     private static <T extends ClientFrame.Command> void rule(Class<T> type, Rule<T> rule) {

@@ -19,28 +19,14 @@ import org.slf4j.LoggerFactory;
  * Removes expired or undeliverable messages from a subscription. It discards them or moves them to the configured
  * queue, which is created on demand, through {@link OutboxMover} if that is on another partition.
  */
-public final class DeadLetterRouter {
+public record DeadLetterRouter(
+        PartitionState state,
+        Journal journal,
+        DestinationPlacement placement,
+        OutboxMover outboxes,
+        DeadLetterCopies copies) {
     private static final Logger LOG = LoggerFactory.getLogger(DeadLetterRouter.class);
     private static final int FIRST_TRANSIENT = LaneRange.FIRST_TRANSIENT;
-
-    private final PartitionState state;
-    private final Journal journal;
-    private final DestinationPlacement placement;
-    private final OutboxMover outboxes;
-    private final DeadLetterCopies copies;
-
-    public DeadLetterRouter(
-            PartitionState state,
-            Journal journal,
-            DestinationPlacement placement,
-            OutboxMover outboxes,
-            DeadLetterCopies copies) {
-        this.copies = copies;
-        this.outboxes = outboxes;
-        this.state = state;
-        this.journal = journal;
-        this.placement = placement;
-    }
 
     /** Whether the messages are already in the configured target queue; an empty name means none. */
     public boolean isThereAlready(String target, Subscription subscription) {

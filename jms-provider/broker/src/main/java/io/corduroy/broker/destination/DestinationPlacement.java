@@ -8,20 +8,8 @@ import io.corduroy.protocol.destination.PartitionSet;
 import io.corduroy.protocol.destination.QueueLayout;
 
 /** Which partition a destination is placed on. */
-public final class DestinationPlacement {
+public record DestinationPlacement(int partition, PartitionEffects shell) {
     private static final int SUFFIX_LENGTH = 5;
-
-    private final int partition;
-    private final PartitionEffects shell;
-
-    public DestinationPlacement(int partition, PartitionEffects shell) {
-        this.partition = partition;
-        this.shell = shell;
-    }
-
-    public int partition() {
-        return partition;
-    }
 
     public boolean isHere(DestinationName name) {
         return partitionOf(name) == partition;

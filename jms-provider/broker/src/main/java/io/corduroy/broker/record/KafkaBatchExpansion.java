@@ -13,17 +13,11 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /** Replaces a {@link KafkaBatchRecord} and its empty records by the MESSAGE records that they stand for. Any thread. */
-public final class KafkaBatchExpansion implements BatchDecoder {
+public record KafkaBatchExpansion(KafkaBatchDecoder decoder) implements BatchDecoder {
     /** Exceeds the usual length prefix and head of a record. */
     private static final int BYTES_PER_MESSAGE = 16;
 
     private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
-
-    private final KafkaBatchDecoder decoder;
-
-    public KafkaBatchExpansion(KafkaBatchDecoder decoder) {
-        this.decoder = decoder;
-    }
 
     /** About how much heap the messages of a Kafka batch take as records. */
     public static int bytesOf(KafkaBatchRecord record) {

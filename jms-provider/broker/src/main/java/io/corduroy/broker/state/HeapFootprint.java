@@ -17,7 +17,7 @@ import io.corduroy.protocol.value.LaneRange;
  * Estimates the heap that a state takes, by kind. The estimates include the leader's dispatch state and the snapshots
  * that exist while a checkpoint is written.
  */
-public final class HeapFootprint {
+public record HeapFootprint(PartitionState state) {
     public static final int TRANSACTION_BYTES = 2_000;
     public static final int LARGE_MESSAGE_BYTES = 600;
     public static final int BODY_CHUNK_BYTES = 24;
@@ -41,8 +41,6 @@ public final class HeapFootprint {
     private static final int RANGE_BYTES = 100;
     private static final int REDELIVERY_DELAY_BYTES = 150;
 
-    private final PartitionState state;
-
     /** A sum of bytes, and how many objects were visited for it. */
     public static final class Usage {
         private long bytes;
@@ -63,10 +61,6 @@ public final class HeapFootprint {
         public long objects() {
             return objects;
         }
-    }
-
-    public HeapFootprint(PartitionState state) {
-        this.state = state;
     }
 
     /** Heap size of a destination with this name. */

@@ -15,15 +15,9 @@ import org.jspecify.annotations.Nullable;
  * The topics that may still be gathered: no layout was asked for them, and only clients that can follow a move have opened
  * them.
  */
-public final class MovableTopics {
+public record MovableTopics(PartitionState state) {
     private static final Map<String, String> GATHERED =
             Map.of(DestinationSetting.LAYOUT.key(), QueueLayout.OF_GATHERED.text());
-
-    private final PartitionState state;
-
-    MovableTopics(PartitionState state) {
-        this.state = state;
-    }
 
     public boolean contains(Destination destination) {
         return state.destinations.movable.containsKey(destination.id());

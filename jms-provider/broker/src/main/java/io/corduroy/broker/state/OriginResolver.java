@@ -20,18 +20,12 @@ import org.jspecify.annotations.Nullable;
  * Derives the origin of a moved message from the destination in its record and the move reason in the lane. A message
  * moved back to its original destination counts as never moved.
  */
-public final class OriginResolver {
+public record OriginResolver(PartitionState state) {
     /** How the lane of an outbox stores {@link MessageRecord#STILL_DELAYED}. No {@link MoveReason} is stored as this number. */
     static final int STILL_DELAYED = 127;
 
     private static final String TOPIC = "topic://";
     private static final Pattern STATED_TOPIC = Pattern.compile(TOPIC + ".{1," + DestinationName.MAX_NAME_LENGTH + "}");
-
-    private final PartitionState state;
-
-    public OriginResolver(PartitionState state) {
-        this.state = state;
-    }
 
     /**
      * The origin of a lane entry.

@@ -23,22 +23,8 @@ import org.jspecify.annotations.Nullable;
  * The holders that reference records: lane entries, sends of undecided transactions, delayed messages and large
  * messages. Relocation finds them by position and updates their addresses.
  */
-public final class RecordHolders {
-    private final LaneStore lanes;
-    private final DelayedMessageStore schedules;
-    private final DestinationTable destinations;
-    private final OpenTransactions transactions;
-
-    RecordHolders(
-            LaneStore lanes,
-            DelayedMessageStore schedules,
-            DestinationTable destinations,
-            OpenTransactions transactions) {
-        this.lanes = lanes;
-        this.schedules = schedules;
-        this.destinations = destinations;
-        this.transactions = transactions;
-    }
+public record RecordHolders(
+        LaneStore lanes, DelayedMessageStore schedules, DestinationTable destinations, OpenTransactions transactions) {
 
     /** Receives holders. */
     @FunctionalInterface

@@ -11,16 +11,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** Rebuilds the state from the newest checkpoint and the log after it. */
-public final class StateRecovery {
-    private final int partition;
-    private final PartitionLog log;
-    private final PartitionState state;
-
-    public StateRecovery(int partition, PartitionLog log, PartitionState state) {
-        this.partition = partition;
-        this.log = log;
-        this.state = state;
-    }
+public record StateRecovery(int partition, PartitionLog log, PartitionState state) {
 
     /**
      * Reads the checkpoint and replays the log.

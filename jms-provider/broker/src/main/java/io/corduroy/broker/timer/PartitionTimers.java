@@ -7,39 +7,18 @@ import io.corduroy.broker.state.destination.Destination;
 import io.corduroy.broker.tuning.Threshold;
 
 /** Runs a partition's time-based work. The leader decides by its clock and logs the decisions as records. */
-public final class PartitionTimers implements LeaderTask {
+public record PartitionTimers(
+        PartitionState state,
+        Journal journal,
+        DueMessages due,
+        RedeliveryHandler redelivery,
+        SelectorSweep selectors,
+        ExpiryScanner expiry,
+        DropOldest dropOldest,
+        RetentionSweep retention,
+        LengthScanner measure)
+        implements LeaderTask {
     public static final long NEVER = Long.MAX_VALUE;
-
-    private final PartitionState state;
-    private final Journal journal;
-    private final RedeliveryHandler redelivery;
-    private final SelectorSweep selectors;
-    private final ExpiryScanner expiry;
-    private final DropOldest dropOldest;
-    private final RetentionSweep retention;
-    private final LengthScanner measure;
-    private final DueMessages due;
-
-    public PartitionTimers(
-            PartitionState state,
-            Journal journal,
-            DueMessages due,
-            RedeliveryHandler redelivery,
-            SelectorSweep selectors,
-            ExpiryScanner expiry,
-            DropOldest dropOldest,
-            RetentionSweep retention,
-            LengthScanner measure) {
-        this.state = state;
-        this.journal = journal;
-        this.redelivery = redelivery;
-        this.selectors = selectors;
-        this.expiry = expiry;
-        this.dropOldest = dropOldest;
-        this.retention = retention;
-        this.measure = measure;
-        this.due = due;
-    }
 
     @Override
     public boolean run(Conditions conditions) {

@@ -15,14 +15,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** Passes JMX calls to the {@link AdminService}. Throws only JDK exceptions, which any JMX client can deserialize. */
-public final class AdministrationBean implements AdministrationMXBean {
+public record AdministrationBean(AdminService service) implements AdministrationMXBean {
     private static final int TIMEOUT_MINUTES = 10;
-    private final AdminService service;
-
-    /** A bean that is not registered yet. */
-    public AdministrationBean(AdminService service) {
-        this.service = service;
-    }
 
     @Override
     public List<Map<String, String>> execute(String verb, String arguments) {

@@ -9,24 +9,14 @@ import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 
 /** Tells a {@link DiskWatch} of every call to a directory and its files, and of every failed write. */
-final class WatchedStorage implements Storage {
+record WatchedStorage(Storage storage, DiskWatch watch, LoopCalls loopCalls) implements Storage {
     /** With the pause, one minute. */
     private static final int DESCRIPTOR_ATTEMPTS = 1_200;
 
     private static final long DESCRIPTOR_PAUSE_NS = 50_000_000;
 
-    private final Storage storage;
-    private final DiskWatch watch;
-    private final LoopCalls loopCalls;
-
     private interface Change {
         void run() throws IOException;
-    }
-
-    WatchedStorage(Storage storage, DiskWatch watch, LoopCalls loopCalls) {
-        this.storage = storage;
-        this.watch = watch;
-        this.loopCalls = loopCalls;
     }
 
     private <T> T timed(LoopCalls.Work<T> work) throws IOException {

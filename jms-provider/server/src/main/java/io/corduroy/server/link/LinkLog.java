@@ -10,20 +10,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Logs why one client link ended, and traces its frames. */
-final class LinkLog {
+record LinkLog(ServerLink server, LinkCounters counters) {
     private static final Logger LOG = LoggerFactory.getLogger(ServerLink.class);
 
     private static final FrameTrace<Frame> TRACE = new FrameTrace<>(
             "corduroy",
             new FrameText("io.corduroy.protocol.", Set.of("name", "clientId", "product", "verb"), value -> value)::of);
-
-    private final ServerLink server;
-    private final LinkCounters counters;
-
-    LinkLog(ServerLink server, LinkCounters counters) {
-        this.server = server;
-        this.counters = counters;
-    }
 
     void onEnded(String format, Object... arguments) {
         if (server.isInternal()) {

@@ -14,17 +14,8 @@ import javax.management.ReflectionException;
 import org.jspecify.annotations.Nullable;
 
 /** A read-only MBean whose attributes are metrics of the latest snapshot. */
-final class MetricsBean<S> implements DynamicMBean {
-
-    private final String description;
-    private final List<Metric<S>> metrics;
-    private final Supplier<Optional<S>> latest;
-
-    MetricsBean(String description, List<Metric<S>> metrics, Supplier<Optional<S>> latest) {
-        this.description = description;
-        this.metrics = metrics;
-        this.latest = latest;
-    }
+record MetricsBean<S>(String description, List<Metric<S>> metrics, Supplier<Optional<S>> latest)
+        implements DynamicMBean {
 
     @Override
     public Object getAttribute(String name) throws AttributeNotFoundException {

@@ -19,14 +19,12 @@ import org.slf4j.LoggerFactory;
  * messages and the configuration.
  *
  * <p>Thread-safe; backups run one at a time.
+ *
+ * @param node this node's name, for the reported location
+ * @param bytesPerSecond copy rate limit, which protects other disk and network traffic
  */
-public final class BackupWriter {
+public record BackupWriter(String node, Place place, Identity identity, long bytesPerSecond) {
     private static final Logger LOG = LoggerFactory.getLogger(BackupWriter.class);
-
-    private final String node;
-    private final Place place;
-    private final Identity identity;
-    private final long bytesPerSecond;
 
     /** Where backups go. */
     public interface Place {
@@ -52,19 +50,6 @@ public final class BackupWriter {
      * @param endPositions the end of each partition's copy, by partition number
      */
     record Written(String location, List<Long> endPositions) {}
-
-    /**
-     * Creates a backup writer.
-     *
-     * @param node this node's name, for the reported location
-     * @param bytesPerSecond copy rate limit, which protects other disk and network traffic
-     */
-    public BackupWriter(String node, Place place, Identity identity, long bytesPerSecond) {
-        this.node = node;
-        this.place = place;
-        this.identity = identity;
-        this.bytesPerSecond = bytesPerSecond;
-    }
 
     /**
      * Writes a backup. Blocks.

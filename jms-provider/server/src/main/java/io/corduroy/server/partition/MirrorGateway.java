@@ -22,11 +22,10 @@ import java.util.stream.IntStream;
 /**
  * Carries out a mirror's requests, on whichever nodes lead the partitions. It keeps no state, so a mirror can continue
  * through any node. Nothing blocks, and every future completes. Any thread.
+ *
+ * @param ids random numbers
  */
-public final class MirrorGateway {
-
-    private final PartitionRouter router;
-    private final LongSupplier ids;
+public record MirrorGateway(PartitionRouter router, LongSupplier ids) {
 
     /** A step of a switch that the fence does not allow, and never will. */
     public static final class FenceConflict extends RuntimeException {
@@ -37,16 +36,6 @@ public final class MirrorGateway {
         }
     }
 
-    /**
-     * Creates the gateway.
-     *
-     * @param ids random numbers
-     */
-    public MirrorGateway(PartitionRouter router, LongSupplier ids) {
-        this.router = router;
-        this.ids = ids;
-    }
-
     /** The node's fence. */
     public NodeFence fence() {
         return router.fence();
@@ -55,14 +44,14 @@ public final class MirrorGateway {
     /** Completes with the response. The caller has checked the mirror's rights. */
     public CompletableFuture<ByteBuffer> execute(MirrorRequest request) {
         if (request instanceof MirrorRequest.Fetch fetch) {
-            return leaderOf(fetch.partition()).fetch(fetch.partition(), fetch.position(), fetch.lengthBytes());
+            return router.leaderOf(fetch.partition()).fetch(fetch.partition(), fetch.position(), fetch.lengthBytes());
         } else if (request instanceof MirrorRequest.TakeCut take) {
             return takeCut(take).thenApply(Cut::encode);
         } else if (request instanceof MirrorRequest.ReadFile read) {
-            return leaderOf(read.partition())
+            return router.leaderOf(read.partition())
                     .read(read.cut(), read.partition(), read.file(), read.offset(), read.lengthBytes());
         } else if (request instanceof MirrorRequest.ListFiles list) {
-            return leaderOf(list.partition())
+            return router.leaderOf(list.partition())
                     .files(list.cut(), list.partition())
                     .thenApply(files -> new FieldOutput()
                             .list(files, (out, file) -> out.string(file.name()).longNumber(file.lengthBytes()))
@@ -82,10 +71,6 @@ public final class MirrorGateway {
             return changeFirst(decide.attempt(), Fence.decided(decide.attempt()));
         }
         return unfence(((MirrorRequest.Unfence) request).force());
-    }
-
-    private LogHolder leaderOf(int partition) {
-        return router.leaderOf(partition);
     }
 
     // Cuts
@@ -164,7 +149,7 @@ public final class MirrorGateway {
     }
 
     private CompletableFuture<Long> changeFence(int partition, long expected, long next) {
-        return leaderOf(partition).changeFence(partition, expected, next);
+        return router.leaderOf(partition).changeFence(partition, expected, next);
     }
 
     private <T> CompletableFuture<List<T>> onOthers(IntFunction<CompletableFuture<T>> step) {

@@ -10,16 +10,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Encodes one command of the broker. */
 @SuppressWarnings("EnumOrdinal") // the constants are in the order of their type numbers
-final class CommandWriter {
+record CommandWriter(FrameOutput out) {
     private static final byte[] ZEROS = new byte[32];
     private static final int MAX_FAILURE_CHARS = 8192;
     private static final ProducerId ADVISOR = new ProducerId("ID:corduroy-advisory", 0, 0);
-
-    private final FrameOutput out;
-
-    CommandWriter(FrameOutput out) {
-        this.out = out;
-    }
 
     void write(Command command) {
         if (command instanceof Command.MessageDispatch dispatch) {

@@ -14,16 +14,10 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the optional and nested fields of commands. Each field has fixed types, so nothing nests without limit. */
-final class StructureReader {
+record StructureReader(WireInput in) {
 
     private static final int MAX_XID_PART_BYTES = 1024;
     private static final WireDestination.Kind[] DESTINATIONS = WireDestination.Kind.values();
-
-    private final WireInput in;
-
-    StructureReader(WireInput in) {
-        this.in = in;
-    }
 
     static <T> T required(@Nullable T value, String field) throws MalformedFrameException {
         if (value == null) {

@@ -19,15 +19,10 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 
 /** Looks up what the broker stores. It uses listings, which need no right and create nothing. */
-final class BrokerCatalog {
-    private final EngineCalls calls;
+record BrokerCatalog(EngineCalls calls) {
 
     /** A named subscription on one partition. */
     record Stored(DestinationName topic, SubscriptionSpec.Kind kind, boolean active) {}
-
-    BrokerCatalog(EngineCalls calls) {
-        this.calls = calls;
-    }
 
     void exists(DestinationName name, Completion<Boolean> completion) {
         if (name.kind().isTemporary()) {

@@ -13,16 +13,10 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** A transaction manager's requests about any branch of a broker, over one connection. */
-public final class BranchRequests {
-    private final EngineCalls calls;
+public record BranchRequests(EngineCalls calls) {
 
     private interface PartitionRequest<T> {
         void send(ClientEngine engine, int partition, Completion<T> reply);
-    }
-
-    /** Uses one connection's engine. */
-    public BranchRequests(EngineCalls calls) {
-        this.calls = calls;
     }
 
     /** Passes each prepared or heuristically completed branch to {@code found}, then completes. */
