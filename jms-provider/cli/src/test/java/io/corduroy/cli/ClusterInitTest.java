@@ -1,12 +1,9 @@
 package io.corduroy.cli;
 
-import io.corduroy.harness.CommandProcess;
-import java.security.KeyStore;
-import java.util.Base64;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import io.corduroy.harness.CommandProcess;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.config.Settings;
@@ -17,9 +14,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.security.KeyStore;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -239,8 +238,14 @@ class ClusterInitTest {
                 .succeeded();
         KeyStore keys = KeyStore.getInstance(store.toFile(), "secret".toCharArray());
         Path given = Files.createDirectory(directory.resolve("given"));
-        writePem(given.resolve("192.0.2.3.crt"), "CERTIFICATE", keys.getCertificate("node").getEncoded());
-        writePem(given.resolve("192.0.2.3.key"), "PRIVATE KEY", keys.getKey("node", "secret".toCharArray()).getEncoded());
+        writePem(
+                given.resolve("192.0.2.3.crt"),
+                "CERTIFICATE",
+                keys.getCertificate("node").getEncoded());
+        writePem(
+                given.resolve("192.0.2.3.key"),
+                "PRIVATE KEY",
+                keys.getKey("node", "secret".toCharArray()).getEncoded());
 
         assertThat(init("192.0.2.3", "--certificates", given.toString()).err()).contains("of the type IP");
     }
