@@ -1,5 +1,8 @@
 package io.corduroy.cli.message;
 
+import io.corduroy.client.CorduroyConnectionFactory;
+import io.corduroy.client.session.CorduroySession;
+
 import io.corduroy.cli.command.Action;
 import io.corduroy.cli.command.CommandFailure;
 import io.corduroy.cli.command.CountConverter;
@@ -110,7 +113,9 @@ final class MessageConsume extends Action.OnServer {
         connection.start();
         int limit = outputFile.isPresent() ? Math.min(1, count) : count;
         ProgressReporter progress = new ProgressReporter(err(), "consumed", "messages");
-        try (Session session = connection.createSession(Session.CLIENT_ACKNOWLEDGE);
+        // In this mode, closing the consumer returns an unwritten batch without dead-lettering any of it.
+        try (CorduroySession session =
+                        (CorduroySession) connection.createSession(CorduroyConnectionFactory.INDIVIDUAL_ACKNOWLEDGE);
                 MessageConsumer consumer = consumer(session)) {
             while (progress.done() < limit) {
                 Message first = wait.ms() == 0 ? consumer.receiveNoWait() : consumer.receive(wait.ms());
@@ -118,7 +123,9 @@ final class MessageConsume extends Action.OnServer {
                     break;
                 }
                 long size = Math.min(progress.done() / WRITTEN_PER_BATCHED, MAX_BATCH);
-                progress.add(consumeBatch(consumer, first, Math.min(size, limit - progress.done())));
+                int written = writeBatch(consumer, first, Math.min(size, limit - progress.done()));
+                session.acknowledge();
+                progress.add(written);
             }
         }
         progress.end();
@@ -126,14 +133,14 @@ final class MessageConsume extends Action.OnServer {
     }
 
     /**
-     * Writes and acknowledges a message, and as many of those waiting behind it as make a batch of that size.
+     * Writes a message, and as many of those waiting behind it as make a batch of that size.
      *
      * <p>A reader such as {@code head} takes all that a pipe holds, and discards what follows its last line. So the
      * last message is written only after the others were read: a reader that takes it has come back for more.
      *
      * @return the number of messages
      */
-    private int consumeBatch(MessageConsumer consumer, Message first, long size) throws JMSException {
+    private int writeBatch(MessageConsumer consumer, Message first, long size) throws JMSException {
         Message last = first;
         int received = 1;
         for (; received < size; received++) {
@@ -151,7 +158,6 @@ final class MessageConsume extends Action.OnServer {
             write(last, out(), output.isJson(), bodyOnly);
         }
         awaitWritten(first);
-        last.acknowledge();
         return received;
     }
 

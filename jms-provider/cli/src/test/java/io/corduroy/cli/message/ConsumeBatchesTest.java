@@ -137,6 +137,17 @@ class ConsumeBatchesTest {
 
     @Test
     @EnabledOnOs(OS.LINUX)
+    void aReaderThatStopsMakesNoDeadLetters() throws Exception {
+        run("queue create orders --max-deliveries 1");
+        send(5_000);
+
+        shell(CONSUME + " | head -n 3010 > out").waitFor();
+
+        assertThat(repeatedOf(5_000)).isLessThanOrEqualTo(30);
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
     void aFileThatCannotGrowLosesNothing() throws Exception {
         send(10_000);
 
@@ -151,6 +162,7 @@ class ConsumeBatchesTest {
     @ValueSource(strings = {"TERM", "KILL"})
     @EnabledOnOs(OS.LINUX)
     void aSignalLosesNothing(String signal) throws Exception {
+        run("queue create orders --max-deliveries 1");
         send(50_000);
 
         Process command = shell("exec " + CONSUME + " > out");
