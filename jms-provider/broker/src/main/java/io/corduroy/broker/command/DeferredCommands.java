@@ -139,6 +139,7 @@ public final class DeferredCommands {
     /** Whether the rest of a run need not be paced send by send, provided that its first send was not kept. */
     public boolean admitsRestOf(ClientFrame.SendRun run) {
         return !isBusy()
+                && !journal.isWaitingForSpace()
                 && rationed == null
                 && journal.pendingBytes() <= maxPendingBytes
                 && fanOut.isNeverPaced(run.sends().get(0).destinationId());

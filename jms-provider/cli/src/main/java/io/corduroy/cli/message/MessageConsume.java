@@ -1,8 +1,5 @@
 package io.corduroy.cli.message;
 
-import io.corduroy.client.CorduroyConnectionFactory;
-import io.corduroy.client.session.CorduroySession;
-
 import io.corduroy.cli.command.Action;
 import io.corduroy.cli.command.CommandFailure;
 import io.corduroy.cli.command.CountConverter;
@@ -15,6 +12,8 @@ import io.corduroy.cli.output.OutputOption;
 import io.corduroy.cli.output.ProgressReporter;
 import io.corduroy.cli.output.StandardOutput;
 import io.corduroy.cli.output.Terminal;
+import io.corduroy.client.CorduroyConnectionFactory;
+import io.corduroy.client.session.CorduroySession;
 import io.corduroy.server.text.Printable;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
