@@ -5,6 +5,8 @@ import io.corduroy.load.Neighbour;
 import io.corduroy.load.Options;
 import io.corduroy.load.Workload;
 import io.corduroy.load.bare.BareProvider;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 
@@ -19,6 +21,9 @@ record Plan(Setup setup, Workload workload, boolean fresh, int settleMs, int lea
 
     /** A window needs some round trips to open. */
     private static final int LEAD_IN_ROUND_TRIPS = 12;
+
+    /** Each turn opens and closes its connections, so that code is warmed up too. */
+    private static final int WARM_UP_PASSES = 3;
 
     /** Fails on an unknown option or an invalid value. */
     static Plan of(List<String> words) {
@@ -79,17 +84,20 @@ record Plan(Setup setup, Workload workload, boolean fresh, int settleMs, int lea
     }
 
     /**
-     * The turns before the first round. The first is unthrottled, because at 1,000 messages per second JIT compilation takes a minute.
+     * The turns before the first round. They begin unthrottled, because at 1,000 messages per second JIT compilation takes a minute.
      * A fixed rate takes other code paths, whose late compilation would show in the p99.
      */
     List<Workload> warmUps() {
         if (fresh) {
             return List.of();
         }
-        Workload unthrottled = workload.with("measure-ms=500", "rate=0");
-        return workload.ratePerSecond() == 0
-                ? List.of(unthrottled)
-                : List.of(unthrottled, workload.with("measure-ms=500", "warmup-ms=" + settleMs));
+        int passes = workload.shape() == Workload.Shape.STEADY ? WARM_UP_PASSES : 1;
+        Workload unthrottled = workload.with("measure-ms=500", "rate=0", "warmup-ms=" + workload.warmupMs() / passes);
+        List<Workload> turns = new ArrayList<>(Collections.nCopies(passes, unthrottled));
+        if (workload.ratePerSecond() > 0) {
+            turns.add(workload.with("measure-ms=500", "warmup-ms=" + settleMs));
+        }
+        return turns;
     }
 
     /** The turn of each round. */

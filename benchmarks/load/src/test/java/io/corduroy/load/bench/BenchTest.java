@@ -75,8 +75,8 @@ class BenchTest {
     void aFixedRateWarmsUpAtFullSpeedAndThenSettles(String scenario, int settleMs) {
         List<Workload> warmUps = plan(scenario).warmUps();
 
-        assertThat(warmUps).map(each -> each.ratePerSecond() > 0).containsExactly(false, true);
-        assertThat(warmUps.get(1).warmupMs()).isEqualTo(settleMs);
+        assertThat(warmUps).map(each -> each.ratePerSecond() > 0).containsExactly(false, false, false, true);
+        assertThat(warmUps.get(3).warmupMs()).isEqualTo(settleMs);
     }
 
     @ParameterizedTest
