@@ -11,7 +11,6 @@ import io.corduroy.server.admin.AdminAuthorizer.Caller;
 import io.corduroy.server.config.HttpSettings;
 import io.corduroy.server.config.Settings;
 import io.corduroy.server.health.IsolationNotice;
-import io.corduroy.transport.loop.SharedThread;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -362,7 +361,11 @@ final class Router implements AutoCloseable {
     }
 
     private static ThreadFactory daemons(String name) {
-        return task -> SharedThread.of(task, name);
+        return task -> {
+            Thread thread = new Thread(task, name);
+            thread.setDaemon(true);
+            return thread;
+        };
     }
 
     private static ThreadPoolExecutor pool(String name, int threads) {
