@@ -77,14 +77,13 @@ class JmsComparisonTest {
     }
 
     @Test
-    void thePageHasOnlySentencesOfTheRows() throws IOException {
+    void thePageHasTheSentenceOfEachRow() throws IOException {
         List<String> sentences = new Manual(Files.readAllLines(ROWS)).unusedRows();
-        List<String> listed = Files.readAllLines(PAGE).stream()
-                .filter(line -> line.startsWith("- "))
-                .toList();
 
-        assertThat(listed).isNotEmpty();
-        assertThat(sentences).map(text -> "- " + text + ".").containsSubsequence(listed);
+        assertThat(Files.readAllLines(PAGE))
+                .filteredOn(line -> line.startsWith("- "))
+                .isNotEmpty()
+                .isEqualTo(sentences.stream().map(text -> "- " + text + ".").toList());
     }
 
     @Test
