@@ -175,13 +175,14 @@ class ReferenceTest {
         ReferencePage page = new ReferencePage(
                 "Error codes",
                 "When the broker rejects a request, `JMSException.getErrorCode()` returns one of these names.");
-        page.table("Code", "Meaning");
+        page.table("Code", "Wire number", "Meaning");
         for (ErrorCode error : ErrorCode.values()) {
             int declaration = source.indexOf(" " + error.name() + "(");
             String javadoc =
                     source.substring(source.lastIndexOf("/**", declaration) + 3, source.lastIndexOf("*/", declaration));
             page.row(
                     code(error.name()),
+                    String.valueOf(error.number()),
                     prose(javadoc.replaceAll("\\n\\s*\\*", " ").replaceAll("\\{@\\w+ #?([^}]*)}", "`$1`")));
         }
         assertCurrent("error-codes.md", page);
