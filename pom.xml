@@ -26,8 +26,8 @@
 
     <properties>
         <!-- The version of all modules, and the date of all entries in archives, which makes builds reproducible. -->
-        <revision>0.9.0-SNAPSHOT</revision>
-        <project.build.outputTimestamp>2027-01-05T00:00:00Z</project.build.outputTimestamp>
+        <revision>0.9.0</revision>
+        <project.build.outputTimestamp>2027-01-10T00:00:00Z</project.build.outputTimestamp>
 
         <maven.compiler.release>17</maven.compiler.release>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>

@@ -13,7 +13,7 @@
     <version>1.0</version>
     <properties>
         <java.version>17</java.version>
-        <corduroy.version>0.9.0-SNAPSHOT</corduroy.version>
+        <corduroy.version>0.9.0</corduroy.version>
     </properties>
     <dependencyManagement>
         <dependencies>

@@ -15,7 +15,7 @@
         <jdk.version>17</jdk.version>
         <release.version>17</release.version>
         <exec.mainClass>example.Orders</exec.mainClass>
-        <corduroy.version>0.9.0-SNAPSHOT</corduroy.version>
+        <corduroy.version>0.9.0</corduroy.version>
     </properties>
     <dependencies>
         <dependency>

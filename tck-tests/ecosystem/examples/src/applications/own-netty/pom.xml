@@ -8,7 +8,7 @@
     <properties>
         <maven.compiler.release>17</maven.compiler.release>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-        <corduroy.version>0.9.0-SNAPSHOT</corduroy.version>
+        <corduroy.version>0.9.0</corduroy.version>
         <client>corduroy-client</client>
         <reactor-netty.version>1.2.18</reactor-netty.version>
     </properties>
