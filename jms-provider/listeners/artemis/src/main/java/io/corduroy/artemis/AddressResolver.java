@@ -117,16 +117,17 @@ final class AddressResolver {
             }
             completion.onDone(result);
         });
-        Runnable permanent =
-                () -> findBoth(CoreNames.of(Kind.QUEUE, address), CoreNames.of(Kind.TOPIC, address), found);
-        if (CoreNames.mayBeTemporary(address)) {
-            findOr(
-                    CoreNames.of(Kind.TEMPORARY_QUEUE, address),
-                    found,
-                    () -> findOr(CoreNames.of(Kind.TEMPORARY_TOPIC, address), found, permanent));
-        } else {
-            permanent.run();
-        }
+        // Anyone can give a temporary destination any address, so it must not take the messages of a lasting one.
+        findBoth(CoreNames.of(Kind.QUEUE, address), CoreNames.of(Kind.TOPIC, address), found.after(lasting -> {
+            if (lasting.exists() || !CoreNames.mayBeTemporary(address)) {
+                found.onDone(lasting);
+            } else {
+                findOr(
+                        CoreNames.of(Kind.TEMPORARY_QUEUE, address),
+                        found,
+                        () -> findOr(CoreNames.of(Kind.TEMPORARY_TOPIC, address), found, () -> found.onDone(lasting)));
+            }
+        }));
     }
 
     /** The same, but does not trust what was known before the present packet arrived. */

@@ -207,6 +207,27 @@ class AddressResolverTest extends CoreFixture {
         assertThat(rest()).containsExactly("a", "b");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"", "tenant-"})
+    void aTemporaryQueueTakesNoMessagesFromALastingOneOfItsName(String prefix) throws Exception {
+        name = prefix + UUID.randomUUID();
+        administer(AdminVerb.QUEUE_CREATE, Map.of("name", name));
+        coreSession()
+                .createQueue(QueueConfiguration.of(name)
+                        .setRoutingType(RoutingType.ANYCAST)
+                        .setDurable(false)
+                        .setTemporary(true));
+        Session plain = ours("").createSession();
+
+        send("a");
+        sendWithoutRoutingType(coreSession(), name, "b");
+        send(plain, plain.createQueue(name), "c");
+
+        assertThat(administer(AdminVerb.QUEUE_STAT, Map.of("name", name)).get(0))
+                .containsEntry("messages", "3");
+        assertThat(rest()).containsExactly("a", "b", "c");
+    }
+
     @Test
     void aMulticastQueueIsReadByItsBareName() throws Exception {
         coreSession()

@@ -29,22 +29,13 @@ record BrokerCatalog(EngineCalls calls) {
             temporaryExists(name, completion);
             return;
         }
-        listNamed(name, completion.after(rows -> completion.onDone(!rows.isEmpty())));
-    }
-
-    /** A listing also shows the temporary destination of a name. */
-    void existsAsLasting(DestinationName name, Completion<Boolean> completion) {
-        listNamed(
-                name,
-                completion.after(rows -> completion.onDone(rows.stream()
-                        .anyMatch(row -> !AdminColumn.KIND.textIn(row).startsWith("temporary")))));
-    }
-
-    private void listNamed(DestinationName name, Completion<List<Map<String, String>>> completion) {
+        // A listing also shows the temporary destination of a name.
+        Completion<List<Map<String, String>>> listed = completion.after(rows -> completion.onDone(
+                rows.stream().anyMatch(row -> !AdminColumn.KIND.textIn(row).startsWith("temporary"))));
         AdminVerb verb = name.kind().isQueue() ? AdminVerb.QUEUE_LIST : AdminVerb.TOPIC_LIST;
         calls.<Integer>read(
                 engine -> engine.partitionOfName(name.name()),
-                completion.after(home -> list(home, verb, AdminColumn.NAME, name.name(), completion)));
+                completion.after(home -> list(home, verb, AdminColumn.NAME, name.name(), listed)));
     }
 
     private void temporaryExists(DestinationName name, Completion<Boolean> completion) {

@@ -28,7 +28,7 @@ record ProducerNames(BrokerCatalog catalog, LiteralNames literals, QualifiedName
     void resolveTemporary(DestinationName written, Completion<List<DestinationName>> completion) {
         DestinationName temporary = TemporaryNames.stored(
                 written.kind().isQueue() ? Kind.TEMPORARY_QUEUE : Kind.TEMPORARY_TOPIC, written.name());
-        catalog.existsAsLasting(written, completion.after(lasting -> {
+        catalog.exists(written, completion.after(lasting -> {
             if (lasting || temporary.name().length() > DestinationName.MAX_NAME_LENGTH) {
                 completion.onDone(List.of(written));
             } else {
