@@ -228,6 +228,29 @@ class MessageFidelityTest {
     }
 
     @Test
+    @EnabledOnOs(OS.LINUX)
+    void aSignalEndsConsumeAndReturnsItsMessagesAtOnce() throws Exception {
+        for (String text : List.of("a", "b", "c")) {
+            run("message", "send", "stopped", "--text", text);
+        }
+
+        String out = inShell("""
+                cd '%s' && mkfifo pipe
+                "$@" message consume stopped --body-only --wait 1h > pipe &
+                exec 3< pipe
+                read -r first <&3
+                kill $! && wait $!
+                echo "first=$first status=$?"
+                """.formatted(directory));
+
+        assertThat(out).contains("first=a status=143");
+        assertThat(run("message", "consume", "stopped", "--body-only", "--wait", "0")
+                        .out()
+                        .lines())
+                .endsWith("b", "c");
+    }
+
+    @Test
     void onlyJsonHasTheEmptySizeColumn() {
         run("message", "send", "unsized", "--text", "body");
 

@@ -105,6 +105,7 @@ final class MessageConsume extends Action.OnServer {
         return server.run(this::consume);
     }
 
+    @SuppressWarnings("try")
     private int consume(Connection connection) throws JMSException {
         if (clientId.isPresent()) {
             connection.setClientID(clientId.get());
@@ -113,7 +114,8 @@ final class MessageConsume extends Action.OnServer {
         int limit = outputFile.isPresent() ? Math.min(1, count) : count;
         ProgressReporter progress = new ProgressReporter(err(), "consumed", "messages");
         // In this mode, closing the consumer returns an unwritten batch without dead-lettering any of it.
-        try (CorduroySession session =
+        try (CloseOnSignal unused = new CloseOnSignal(connection);
+                CorduroySession session =
                         (CorduroySession) connection.createSession(CorduroyConnectionFactory.INDIVIDUAL_ACKNOWLEDGE);
                 MessageConsumer consumer = consumer(session)) {
             while (progress.done() < limit) {
