@@ -107,21 +107,22 @@ class ClusterInitTest {
                 "node.data=/srv/my $ data");
         Map<Path, String> before = contents();
 
-        assertThat(succeed("a.test", "192.0.2.3")).contains("corduroy cluster join 3");
+        assertThat(init("a.test", "192.0.2.3").err()).contains("has a.test already", "delete");
+        assertThat(succeed("192.0.2.3")).contains("corduroy cluster join 3");
 
         assertThat(contents()).containsAllEntriesOf(before).containsKey(Path.of("prometheus/targets/192.0.2.3.yml"));
         NodeConfig added = configOf("192.0.2.3");
         assertThat(added.get(Settings.NODE_ID)).isEqualTo(3);
         assertThat(added.get(Settings.NODE_PARTITIONS)).isEqualTo(6);
         assertThat(added.dataDirectory()).contains(Path.of("/srv/my $ data"));
-        assertThat(added.get(Settings.NODE_DEFINITIONS)).isEmpty();
+        assertThat(added.get(Settings.NODE_DEFINITIONS)).contains(Path.of("definitions.json"));
         assertThat(added.get(Settings.CLUSTER_NODES).toString())
                 .contains("1=b.test:9760", "2=a.test:9760", "3=192.0.2.3:9760");
         assertThat(cluster.resolve("nodes/192.0.2.3/corduroy.yaml"))
                 .content()
                 .contains("stomp.address: 192.0.2.3:61612", "kafka.advertised: 192.0.2.3:9093")
                 .doesNotContain("amqp", "0.0.0.0");
-        for (String shared : List.of("cluster.secret", "users.txt", "ca.crt")) {
+        for (String shared : List.of("cluster.secret", "users.txt", "ca.crt", "definitions.json")) {
             assertThat(cluster.resolve("nodes/192.0.2.3/" + shared))
                     .hasSameTextualContentAs(cluster.resolve("nodes/a.test/" + shared));
         }
@@ -190,7 +191,7 @@ class ClusterInitTest {
         Files.delete(cluster.resolve("authority/ca.key"));
         Map<Path, String> before = contents();
 
-        assertThat(init("a.test").err()).contains("has these nodes already");
+        assertThat(init("a.test").err()).contains("has a.test already");
         assertThat(init("b.test").err()).contains("ca.key is missing");
         assertThat(init("b.test", "--set", "node.loops=2").err()).contains("only for a new one");
         assertThat(contents()).isEqualTo(before);

@@ -12,17 +12,23 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.FutureTask;
-import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A server with {@code node.definitions}. */
 @Tag("slow")
 @SuppressWarnings("try") // a node is only held open
 class StartupDefinitionsTest {
+    private static final String RULES = """
+'grants': [{'principal': 'anonymous', 'rights': 'admin'}, {'principal': 'user:eve', 'rights': 'send', 'on': 'a'}],
+'enforce-access-rules': true""";
+
     private static NodeConfig config(Path directory, String sections) throws IOException {
         Path file =
                 Files.writeString(directory.resolve("d.json"), ("{'version': 1, " + sections + "}").replace('\'', '"'));
@@ -74,42 +80,85 @@ class StartupDefinitionsTest {
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"enable", "disable"})
-    void aNodeWithANewDiskDoesNotRestoreARevokedGrant(String enforcement, @TempDir Path directory) throws Exception {
-        String sections = """
-'queues': [{'name': 'a'}],
-'grants': [{'principal': 'anonymous', 'rights': 'admin'}, {'principal': 'user:eve', 'rights': 'send', 'on': 'a'}],
-'enforce-access-rules': true""";
-        String members = "cluster.nodes=1=127.0.0.1:%d,2=127.0.0.1:%d,3=127.0.0.1:%d"
-                .formatted(LocalPorts.reserve(2), LocalPorts.reserve(2), LocalPorts.reserve(2));
-        NodeConfig config = config(directory, sections).withAssignment(members);
-        IntFunction<FutureTask<Node>> start = id -> {
-            NodeConfig own = config.withAssignment("node.id=" + Math.min(id, 3))
-                    .withAssignment("node.data=" + directory.resolve("disk-" + id));
-            FutureTask<Node> starting = new FutureTask<>(() -> Node.start(own));
-            new Thread(starting, "start-" + id).start();
-            return starting;
-        };
-        List<FutureTask<Node>> founders = List.of(start.apply(1), start.apply(2), start.apply(3));
+    /** A node whose port is open. */
+    private record Started(Node node, String url) implements AutoCloseable {
+        String run(String... arguments) {
+            CommandRun run = CommandRun.of(Stream.concat(Stream.of(arguments), Stream.of("--url=" + url))
+                    .toArray(String[]::new));
+            assertThat(run.status()).as(run.err()).isZero();
+            return run.out();
+        }
 
-        try (Node first = founders.get(0).get();
-                Node unused = founders.get(1).get()) {
-            String url = "--url=" + first.listen();
-            try (Node third = founders.get(2).get()) {
-                assertThat(CommandRun.of("acl", "list", "--url=" + third.listen())
-                                .out())
-                        .contains("user:eve");
-                assertThat(CommandRun.of("acl", enforcement, url).status()).isZero();
-                assertThat(CommandRun.of("acl", "revoke", "user:eve", "send", "--on", "a", url)
-                                .status())
-                        .isZero();
+        @Override
+        public void close() {
+            node.close();
+        }
+    }
+
+    private static FutureTask<Started> start(NodeConfig config, List<String> members, int id, Path disk) {
+        NodeConfig own = config.withAssignment("cluster.nodes=" + String.join(",", members))
+                .withAssignment("node.id=" + id)
+                .withAssignment("node.data=" + disk);
+        FutureTask<Started> starting = new FutureTask<>(() -> {
+            Node node = Node.start(own);
+            return new Started(node, node.listen());
+        });
+        new Thread(starting, "start-" + id).start();
+        return starting;
+    }
+
+    private static List<FutureTask<Started>> startAll(NodeConfig config, List<String> members, Path directory) {
+        return IntStream.rangeClosed(1, members.size())
+                .mapToObj(id -> start(config, members, id, directory.resolve("disk-" + id)))
+                .toList();
+    }
+
+    private static List<String> members(int count) {
+        return IntStream.rangeClosed(1, count)
+                .mapToObj(id -> id + "=127.0.0.1:" + LocalPorts.reserve(2))
+                .toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"enable, 1", "disable, 1", "enable, 3", "disable, 3"})
+    void aNodeWithANewDiskDoesNotRestoreARevokedGrant(String enforcement, int wiped, @TempDir Path directory)
+            throws Exception {
+        NodeConfig config = config(directory, "'queues': [{'name': 'a'}], " + RULES);
+        List<String> members = members(3);
+        List<FutureTask<Started>> founders = startAll(config, members, directory);
+
+        try (Started second = founders.get(1).get();
+                Started unused = founders.get(3 - wiped).get()) {
+            try (Started lost = founders.get(wiped - 1).get()) {
+                assertThat(lost.run("acl", "list")).contains("user:eve");
+                second.run("acl", enforcement);
+                second.run("acl", "revoke", "user:eve", "send", "--on", "a");
             }
-            try (Node replaced = start.apply(4).get()) {
-                assertThat(CommandRun.of("acl", "list", "--url=" + replaced.listen())
-                                .out())
-                        .contains("anonymous")
-                        .doesNotContain("user:eve");
+            try (Started replaced =
+                    start(config, members, wiped, directory.resolve("new-disk")).get()) {
+                assertThat(replaced.run("acl", "list")).contains("anonymous").doesNotContain("user:eve");
+            }
+        }
+    }
+
+    @Test
+    void oneNodeImportsALargeFileAndALaterNodeThatStartsFirstWaitsForIt(@TempDir Path directory) throws Exception {
+        String queues = IntStream.range(0, 1_000)
+                .mapToObj(i -> "{'name': 'q" + i + "'}")
+                .collect(Collectors.joining(", "));
+        NodeConfig config = config(directory, "'queues': [" + queues + "], " + RULES);
+        List<String> members = members(4);
+        FutureTask<Started> added = start(config, members, 4, directory.resolve("disk-4"));
+        List<FutureTask<Started>> founders = startAll(config, members.subList(0, 3), directory);
+
+        try (Started fourth = added.get()) {
+
+            assertThat(fourth.run("definitions", "export", "-"))
+                    .contains("\"q999\"")
+                    .containsPattern("\"enforce-access-rules\" ?: true");
+        } finally {
+            for (FutureTask<Started> founder : founders) {
+                founder.get().close();
             }
         }
     }

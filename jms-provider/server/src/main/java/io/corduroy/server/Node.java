@@ -392,7 +392,7 @@ public final class Node implements AutoCloseable {
         if (definitions.isPresent() && config.isStandalone()) {
             definitions.get().apply(administration, false);
         } else if (definitions.isPresent()) {
-            FirstImport.runIfDue(definitions.get(), administration, mode, host.storage);
+            FirstImport.runIfDue(definitions.get(), administration, mode, config, host.storage);
         }
         inVm.listen(IN_VM_NAME, loops.main(), acceptor::acceptInVm);
         startMetrics();

@@ -43,7 +43,8 @@ record ClusterFolder(
     private static final String AUTHORITY = "authority/ca";
 
     /** What the folders of all nodes have in common. */
-    private record Shared(Authority authority, NodeTemplate template, String secret, String users) {}
+    private record Shared(
+            Authority authority, NodeTemplate template, String secret, String users, String definitions) {}
 
     Path folderOf(Host host) {
         return directory.resolve("nodes").resolve(host.name());
@@ -89,12 +90,12 @@ record ClusterFolder(
                 files,
                 new TreeMap<>(),
                 hosts,
-                new Shared(authority, template, Account.generatePassword(random) + "\n", all.text()));
-        for (Host host : hosts) {
-            files.add(
-                    "nodes/" + host + "/" + ConfigImport.DEFINITIONS,
-                    DefinitionsWriter.format(definitions.enforcing()));
-        }
+                new Shared(
+                        authority,
+                        template,
+                        Account.generatePassword(random) + "\n",
+                        all.text(),
+                        DefinitionsWriter.format(definitions.enforcing())));
 
         ClientFiles clients = new ClientFiles(
                 hosts,
@@ -128,7 +129,8 @@ record ClusterFolder(
                         authority(),
                         new NodeTemplate(configOf(first).toString(), TextLines.read(configOf(first)), List.of()),
                         TextLines.read(folderOf(first).resolve(SECRET)),
-                        Users.read(folderOf(first).resolve(ConfigImport.USERS)).text()));
+                        Users.read(folderOf(first).resolve(ConfigImport.USERS)).text(),
+                        TextLines.read(folderOf(first).resolve(ConfigImport.DEFINITIONS))));
         files.write();
         return nodes;
     }
@@ -169,7 +171,7 @@ record ClusterFolder(
     private void addNodes(NewFiles files, NavigableMap<Integer, Host> nodes, List<Host> hosts, Shared shared)
             throws IOException, GeneralSecurityException {
         int id = nodes.isEmpty() ? 0 : nodes.lastKey();
-        boolean founds = nodes.isEmpty();
+
         for (Host host : hosts) {
             nodes.put(nodes.isEmpty() ? 1 : nodes.lastKey() + 1, host);
         }
@@ -178,10 +180,12 @@ record ClusterFolder(
             // It may have the secrets of a converted configuration or of --set.
             files.addSecret(
                     folder + ConfigImport.CONFIGURATION,
-                    shared.template.yaml(++id, nodes, founds, given.isPresent() ? GIVEN_IDENTITY : NODE_IDENTITY));
+                    shared.template.yaml(++id, nodes, given.isPresent() ? GIVEN_IDENTITY : NODE_IDENTITY));
             files.add(folder + CA, shared.authority.identity().certificate());
             files.addSecret(folder + SECRET, shared.secret);
             files.addSecret(folder + ConfigImport.USERS, shared.users);
+            // An added node needs them too, or it could open its ports before the access rules are enforced.
+            files.addSecret(folder + ConfigImport.DEFINITIONS, shared.definitions);
             addIdentities(files, folder, host, shared.authority);
             ClientFiles.addTarget(files, host, shared.template);
         }

@@ -38,7 +38,7 @@ import picocli.CommandLine.Parameters;
         name = "init",
         description = {
             "Write the files of a cluster with TLS, logins and access rules: a folder for each node, and those for the administrator, clients and Prometheus.",
-            "With the directory of an existing cluster, it adds the nodes that are new. It never overwrites a file."
+            "With the directory of an existing cluster, it adds the named nodes. It never overwrites a file."
         },
         footer = {
             "  corduroy cluster init mq1.example.com mq2.example.com mq3.example.com --to cluster",
@@ -120,7 +120,7 @@ public final class ClusterInit extends Action {
             } else if (known.isEmpty()) {
                 create(folder);
             } else {
-                add(folder, hosts.stream().filter(host -> !known.contains(host)).toList());
+                add(folder, known);
             }
         } catch (GeneralSecurityException e) {
             throw new CommandFailure(
@@ -186,17 +186,22 @@ public final class ClusterInit extends Action {
         }
     }
 
-    private void add(ClusterFolder folder, List<Host> added) throws IOException, GeneralSecurityException {
-        if (added.isEmpty()) {
-            throw new CommandFailure(
-                    ExitCode.CONFLICT, directory + " has these nodes already; name a new one, or add --renew");
+    private void add(ClusterFolder folder, Collection<Host> known) throws IOException, GeneralSecurityException {
+        for (Host host : hosts) {
+            if (known.contains(host)) {
+                throw new CommandFailure(
+                        ExitCode.CONFLICT,
+                        directory + " has " + host
+                                + " already. To add nodes, name only the new ones; for new certificates, add --renew."
+                                + " To correct a cluster that has never started, delete the directory first");
+            }
         }
-        Map<Integer, Host> nodes = folder.add(added);
-        sayStart(folder, added);
+        Map<Integer, Host> nodes = folder.add(hosts);
+        sayStart(folder, hosts);
         say("2. When it has printed \"ready\", give it replicas:");
         say("     . " + shown(directory.toAbsolutePath().resolve(ClientFiles.PROFILE)));
         nodes.entrySet().stream()
-                .filter(node -> added.contains(node.getValue()))
+                .filter(node -> hosts.contains(node.getValue()))
                 .forEach(node -> say("     corduroy cluster join " + node.getKey()));
         say("3. Give Prometheus the new files in " + shown(directory.resolve("prometheus/targets"))
                 + ", and add the node to the URLs of Artemis' clients.");

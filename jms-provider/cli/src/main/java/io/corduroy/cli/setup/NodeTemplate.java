@@ -134,16 +134,13 @@ final class NodeTemplate {
     /**
      * A node's configuration.
      *
-     * @param founds whether it belongs to the cluster's first start
      * @param certificate the name of the files with the identity for clients
      */
-    String yaml(int id, Map<Integer, Host> nodes, boolean founds, String certificate) {
+    String yaml(int id, Map<Integer, Host> nodes, String certificate) {
         Host host = Objects.requireNonNull(nodes.get(id));
         Map<String, String> own = new LinkedHashMap<>();
         own.put("node.id", Integer.toString(id));
-        if (founds) {
-            own.put("node.definitions", ConfigImport.DEFINITIONS);
-        }
+        own.put("node.definitions", ConfigImport.DEFINITIONS);
         own.put(
                 "cluster.nodes",
                 nodes.entrySet().stream()

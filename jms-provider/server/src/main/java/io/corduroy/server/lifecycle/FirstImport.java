@@ -4,20 +4,24 @@ import io.corduroy.log.storage.Storage;
 import io.corduroy.server.admin.AdminService;
 import io.corduroy.server.admin.StartupImport;
 import io.corduroy.server.cluster.DirectoryMark;
+import io.corduroy.server.config.NodeConfig;
+import io.corduroy.server.config.Settings;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.util.Collections;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The import of {@code node.definitions} by a cluster node, once, after it has started empty. Later starts do not wait for a quorum,
+ * The import of {@code node.definitions} into a new cluster. The node with the lowest ID makes it, and any other that has started
+ * empty waits for it, because a second import could undo what an administrator changes once a port is open. Later starts do not wait for a quorum,
  * because a node with closed ports could not be used to repair its cluster.
  */
 public final class FirstImport {
     private static final Logger LOG = LoggerFactory.getLogger(FirstImport.class);
     private static final int POLL_MS = 100;
 
-    /** The other nodes make the same changes at the same time, and the log partitions may have no leaders yet. */
+    /** The log partitions of a new cluster may still change their leaders. */
     private static final int ATTEMPTS = 5;
 
     private static final int RETRY_MS = 500;
@@ -29,23 +33,41 @@ public final class FirstImport {
      * Another node's open port shows that the import was complete, and so do enforced access rules, which it turns on last.
      */
     public static void runIfDue(
-            StartupImport.Changes changes, AdminService administration, NodeMode mode, Storage directory)
+            StartupImport.Changes changes,
+            AdminService administration,
+            NodeMode mode,
+            NodeConfig config,
+            Storage directory)
             throws IOException {
         if (!DirectoryMark.DEFINITIONS_DUE.isIn(directory)) {
             return;
         }
-        LOG.info("waiting for the other nodes; the ports open when the cluster has imported node.definitions");
+        int importer = Collections.min(config.get(Settings.CLUSTER_NODES).keySet());
+        LOG.info(
+                "the ports open when all nodes of a new cluster run and node {} has imported node.definitions",
+                importer);
+        if (importer == mode.topology().node()) {
+            importUnlessDone(changes, administration, mode);
+        } else {
+            while (mode.notReady().isPresent() || !mode.topology().haveOthersOpened()) {
+                pause(POLL_MS);
+            }
+        }
+        DirectoryMark.DEFINITIONS_DUE.clear(directory);
+    }
+
+    private static void importUnlessDone(StartupImport.Changes changes, AdminService administration, NodeMode mode)
+            throws IOException {
         for (int attempt = 1; ; attempt++) {
             while (mode.notReady().isPresent()) {
                 pause(POLL_MS);
             }
+            if (mode.topology().haveOthersOpened()) {
+                LOG.warn("this node does not import node.definitions, because another node has served clients already");
+                return;
+            }
             try {
-                if (mode.topology().haveOthersOpened()) {
-                    LOG.info("this node does not import node.definitions, because its cluster serves clients already");
-                } else {
-                    changes.apply(administration, true);
-                }
-                DirectoryMark.DEFINITIONS_DUE.clear(directory);
+                changes.apply(administration, true);
                 return;
             } catch (IOException e) {
                 if (attempt == ATTEMPTS) {
