@@ -99,7 +99,6 @@ class LinksTest {
             strings = {
                 "docs/architecture.md",
                 "docs/contributing.md",
-                "docs/performance.md",
                 "jms-provider/README.md",
                 "jms-provider/paths.md",
                 "tck-tests/README.md",
